@@ -157,6 +157,20 @@ class NetworkInstancesTest {
     }
 
     @Test
+    void a_change_is_under_way_also_while_nobody_is_heard_to_run_the_instance() throws Exception {
+        director.direct(plain("north", "a"), false);
+        tells("north", "a", NodeState.STARTING);
+        Rollout rollout = Rollout.ofSettings(Map.of(KEY, "a"), 1, 100, 60, 0);
+        director.direct(instance("north", "b", Needs.NONE, Once.NO, rollout), false);
+        Directive change = director.directives().getFirst();
+        assertThat(director.course(change)).isNotEmpty();
+        tells("north", "b", NodeState.STARTING);
+        soon(() -> assertThat(director.course(change)).isEqualTo("0 of 1 have changed"));
+        healths.put("north", new InstanceHealth.Health(InstanceHealth.State.HEALTHY, "", "b"));
+        soon(() -> assertThat(director.course(change)).isEmpty());
+    }
+
+    @Test
     void settings_that_do_not_work_go_back_to_those_before() throws Exception {
         director.direct(plain("north", "a"), false);
         holds(terms("north", "a"));

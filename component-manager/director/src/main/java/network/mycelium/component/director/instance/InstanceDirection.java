@@ -122,13 +122,19 @@ public final class InstanceDirection {
         if (rejected.isPresent()) {
             return rejected.get();
         }
+        // Reports come late, so nobody may be heard to run it yet. Those who are to run it have not changed then.
+        Optional<List<String>> placed = placed(directive);
+        if (placed.isEmpty()) {
+            return "it has not begun";
+        }
+        List<LiveMember> concerned = living.stream()
+                .filter(one -> placed.get().contains(one.peer()) || one.runs(directive.key()))
+                .toList();
         Versions wanted = Versions.parse(versions.versions());
-        List<LiveMember> running =
-                living.stream().filter(one -> one.runs(directive.key())).toList();
-        long changed = running.stream()
-                .filter(one -> one.runs(directive.key(), wanted))
+        long changed = concerned.stream()
+                .filter(one -> one.hasStarted(directive.key(), wanted))
                 .count();
-        return changed == running.size() ? "" : "%d of %d have changed".formatted(changed, running.size());
+        return changed == concerned.size() ? "" : "%d of %d have changed".formatted(changed, concerned.size());
     }
 
     /// In which waves an instance changes its settings. From any thread.

@@ -43,6 +43,13 @@ public record LiveMember(
         return running(component).anyMatch(r -> r.state().equals(NodeState.ACTIVE));
     }
 
+    /// Whether it has started one of these versions of a component. That may have failed since.
+    public boolean hasStarted(String component, Versions versions) {
+        return running(component)
+                .filter(r -> r.state().equals(NodeState.ACTIVE) || r.state().equals(NodeState.FAILED))
+                .anyMatch(r -> versions.includes(r.version()));
+    }
+
     /// What it says became of a roll-out on it.
     public Optional<String> says(Directive directive, String state) {
         String number = Long.toString(directive.sequence());
