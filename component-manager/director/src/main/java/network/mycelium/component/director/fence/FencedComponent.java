@@ -19,6 +19,7 @@ final class FencedComponent {
     private static final Logger LOG = System.getLogger(FencedComponent.class.getName());
     private static final String WAITS = "it must run once, and waits for its fence";
     private static final String ELSEWHERE = "it must run once, and not on this node";
+    private static final String STOPS = "it is stopping here, and no other node may have its fence before it has";
     private static final String STUCK =
             "it did not stop here, so no other node may have its fence before it does; restart this node";
 
@@ -26,6 +27,9 @@ final class FencedComponent {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     /// So much later at most it starts here after it could.
     private static final Duration LAST_PAUSE = Duration.ofSeconds(5);
+
+    /// Containers and virtual machines take seconds to stop.
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(30);
 
     private final String component;
     private final Fencing fencing;
@@ -43,6 +47,7 @@ final class FencedComponent {
     /// Zero if it may ask at once.
     private Duration pause = Duration.ZERO;
     private long refusedNanos;
+    private long stopsSinceNanos;
 
     /// Halted as it may be already, since the node began or by a director before.
     ///
@@ -182,10 +187,7 @@ final class FencedComponent {
     private void giveUp(String why) {
         halt(why);
         if (fence != null && !components.hasStopped(component)) {
-            if (!problem.equals(STUCK)) {
-                problem = STUCK;
-                LOG.log(Level.WARNING, "{0}: {1}", component, STUCK);
-            }
+            stillStops();
             return;
         }
         problem = "";
@@ -194,6 +196,16 @@ final class FencedComponent {
             fence = null;
             old.close();
             LOG.log(Level.INFO, "{0} gave up its fence here: {1}", component, why);
+        }
+    }
+
+    private void stillStops() {
+        if (!problem.equals(STOPS) && !problem.equals(STUCK)) {
+            problem = STOPS;
+            stopsSinceNanos = nanos.getAsLong();
+        } else if (problem.equals(STOPS) && nanos.getAsLong() - stopsSinceNanos >= LONGEST_STOP.toNanos()) {
+            problem = STUCK;
+            LOG.log(Level.WARNING, "{0}: {1}", component, STUCK);
         }
     }
 

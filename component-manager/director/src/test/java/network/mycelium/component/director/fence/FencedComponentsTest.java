@@ -151,6 +151,9 @@ class FencedComponentsTest {
             fenced.follow(next, Set.of());
             assertThat(fencing.given).containsKey(FENCE);
             assertThat(fenced.held()).isEmpty();
+            assertThat(fenced.problems().get("weather")).contains("it is stopping here");
+            // A minute later.
+            fenced.follow(next, Set.of());
             assertThat(fenced.problems().get("weather")).contains("did not stop here", "restart this node");
             fenced.follow(Map.of("weather", true), Set.of());
             assertThat(directed.halted).as("a second one would run beside it").containsKey("weather");
