@@ -86,7 +86,7 @@ public final class InstanceDirection {
     public List<Running> report(List<Running> running) {
         Map<String, String> wanted = new HashMap<>();
         directives.forEach(one -> wanted.put(one.key(), Revisions.of(one.settings())));
-        List<Running> all = reports.of(held(), wanted, healths.get(), running);
+        List<Running> all = reports.of(local.having(held()), wanted, healths.get(), running);
         for (Running one : all) {
             boolean isNew = one.version().equals(wanted.get(one.component()));
             if (isNew && (one.state().equals(NodeState.FAILED) || one.state().equals(NodeState.UNFIT))) {

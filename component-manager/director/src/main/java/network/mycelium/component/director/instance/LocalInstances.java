@@ -47,6 +47,9 @@ public final class LocalInstances {
     private final InstantSource clock;
     /// Since when a move to or from this node has been due, by key.
     private final Map<String, Long> due = new HashMap<>();
+    /// What runs here under a fence, by key; also while it is stopped to go on without one. This node has it meanwhile:
+    /// what it leaves here may be all that there is of its state.
+    private final Map<String, Terms> underFence = new HashMap<>();
     /// By what the places were worked out last.
     private List<Object> seen = List.of();
     private volatile InstancePlacement placement = new InstancePlacement(List.of(), List.of());
@@ -80,7 +83,15 @@ public final class LocalInstances {
                 .sorted((one, other) -> Integer.compare(other.priority(), one.priority()))
                 .forEach(one -> decide(one, view, had.get(one.key()), fences, part));
         held.stream().filter(one -> unreadable.contains(one.component())).forEach(part.terms::add);
+        underFence.keySet().retainAll(part.terms.stream().map(Terms::component).collect(Collectors.toSet()));
         return part;
+    }
+
+    /// What this node has: what it holds, and what is stopped for a moment because it needs no fence any more.
+    List<Terms> having(List<Terms> held) {
+        Map<String, Terms> all = new TreeMap<>(underFence);
+        held.forEach(one -> all.put(one.component(), one));
+        return List.copyOf(all.values());
     }
 
     /// Where all of them should run, by the last look. From any thread.
@@ -111,7 +122,7 @@ public final class LocalInstances {
         part.terms.removeIf(one -> part.fenced.containsKey(one.component()) && !part.fenced.get(one.component()));
     }
 
-    private void decide(Directive directive, NetworkView view, Terms had, Set<String> fences, Part part) {
+    private void decide(Directive directive, NetworkView view, Terms held, Set<String> fences, Part part) {
         String key = directive.key();
         List<String> placed = placement.of(key);
         boolean isMine = placed.contains(view.self());
@@ -125,9 +136,11 @@ public final class LocalInstances {
             part.fenced.put(key, isMine || has && mayStay);
             if (has && part.fenced.get(key)) {
                 add(directive, directive.settings(), part);
+                underFence.put(key, part.terms.getLast());
             }
             return;
         }
+        Terms had = withoutFence(directive, held);
         Map<String, String> settings = rolledOut(directive, new HashSet<>(placed), isMine, view, had, part);
         boolean isMaintained = view.living().containsKey(view.self())
                 && view.living().get(view.self()).maintained();
@@ -154,6 +167,14 @@ public final class LocalInstances {
         } else {
             due.remove(key);
         }
+    }
+
+    /// What this node has of an instance that needs no fence; null if nothing.
+    private Terms withoutFence(Directive directive, Terms held) {
+        if (held != null && !held.once() || directive.count() == 0) {
+            underFence.remove(directive.key());
+        }
+        return underFence.containsKey(directive.key()) ? new Terms(directive.key(), directive.settings(), false) : held;
     }
 
     /// Whether a move that is due has been for a while. What is no move need not wait.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Once;
@@ -20,20 +21,27 @@ import org.junit.jupiter.api.Test;
 
 /// What one look decides for one node.
 class LocalInstancesTest {
-    private static final Directive DB = new Directive(
-                    "containers",
-                    "",
-                    Directive.Selector.EVERY,
-                    1,
-                    0,
-                    Optional.empty(),
-                    Instant.MAX,
-                    1,
-                    Instant.EPOCH,
-                    List.of(),
-                    Map.of("pid~db/document", "db"),
-                    Once.FENCED)
-            .of("db", Needs.NONE, Spread.NODES, List.of());
+    private static final Directive DB = db(1, Once.FENCED, "db");
+
+    private final LocalInstances local =
+            new LocalInstances(new Rollouts(List.of(), all -> {}, 0, Optional::empty), () -> Instant.EPOCH);
+
+    private static Directive db(int count, Once once, String document) {
+        return new Directive(
+                        "containers",
+                        "",
+                        Directive.Selector.EVERY,
+                        count,
+                        0,
+                        Optional.empty(),
+                        Instant.MAX,
+                        1,
+                        Instant.EPOCH,
+                        List.of(),
+                        Map.of("pid~db/document", document),
+                        once)
+                .of("db", Needs.NONE, Spread.NODES, List.of());
+    }
 
     private static LiveMember member(int number, Running... running) {
         LiveMember plain = Members.heard(number, 0, running);
@@ -41,8 +49,7 @@ class LocalInstancesTest {
     }
 
     /// Whether a node that has the fence keeps it, in a network of two.
-    private static boolean keepsFence(String state) {
-        var local = new LocalInstances(new Rollouts(List.of(), all -> {}, 0, Optional::empty), () -> Instant.EPOCH);
+    private boolean keepsFence(String state) {
         var view =
                 Members.view(0, true, 0, List.of(member(0, new Running(DB.key(), "0.0.0.a", state, "why")), member(1)));
         return local.decide(List.of(DB), Set.of(), view, true, List.of(), Set.of(DB.key()))
@@ -55,5 +62,41 @@ class LocalInstancesTest {
         assertThat(keepsFence(NodeState.ACTIVE)).isTrue();
         assertThat(keepsFence(NodeState.FAILED)).isTrue();
         assertThat(keepsFence(NodeState.UNFIT)).isFalse();
+    }
+
+    /// One look of a node that does not tell of the instance, while two others say that they have it in this state.
+    private List<Terms> beside(
+            String state, long nowMillis, Directive directive, List<Terms> held, Set<String> fences) {
+        var there = new Running(DB.key(), "0.0.0.a", state, "");
+        var view = Members.view(nowMillis, true, 0, List.of(member(0), member(1, there), member(2, there)));
+        return local.decide(List.of(directive), Set.of(), view, true, held, fences)
+                .terms();
+    }
+
+    @Test
+    void who_had_the_fence_has_it_again_without_one_until_those_who_should_run_it_do() {
+        List<Terms> fenced = beside(NodeState.STARTING, 0, DB, List.of(), Set.of(DB.key()));
+        Directive pair = db(2, Once.NO, "pair");
+        List<Terms> free = List.of(new Terms(DB.key(), pair.settings(), false));
+        assertThat(beside(NodeState.STARTING, 0, pair, fenced, Set.of(DB.key())))
+                .isEqualTo(free);
+        // It is stopped, for its fence to be given up.
+        assertThat(beside(NodeState.STARTING, 5000, pair, List.of(), Set.of())).isEqualTo(free);
+        assertThat(local.having(List.of())).extracting(Terms::component).containsExactly(DB.key());
+
+        assertThat(beside(NodeState.ACTIVE, 6000, pair, free, Set.of())).isEqualTo(free);
+        assertThat(beside(NodeState.ACTIVE, 10_000, pair, free, Set.of())).isEmpty();
+        assertThat(beside(NodeState.STARTING, 11_000, pair, List.of(), Set.of()))
+                .isEmpty();
+        assertThat(local.having(List.of())).isEmpty();
+    }
+
+    @Test
+    void what_is_withdrawn_does_not_begin_again_without_its_fence() {
+        assertThat(beside(NodeState.STARTING, 0, DB, List.of(), Set.of(DB.key())))
+                .hasSize(1);
+        assertThat(beside(NodeState.STARTING, 0, db(0, Once.NO, "db"), List.of(), Set.of()))
+                .isEmpty();
+        assertThat(local.having(List.of())).isEmpty();
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
@@ -62,7 +63,7 @@ record Migration(
         }
         if (!deployment.hasCopy()
                 || target.filter(node -> !places.nodes(instance).contains(node)).isPresent()) {
-            signing.sign(directing.directive(changed(before, true, target)));
+            signing.sign(directing.directive(changed(before, true, pair(from, target))));
         }
         String now = from;
         try {
@@ -72,7 +73,7 @@ record Migration(
             Directive present = directing.all().get(instance);
             // Somebody may have changed it meanwhile, or taken it back.
             if (!deployment.hasCopy() && present != null) {
-                signing.sign(directing.directive(changed(directing.standing(present), false, Optional.of(now))));
+                signing.sign(directing.directive(changed(directing.standing(present), false, Map.of(now, WEIGHT))));
             }
         }
     }
@@ -92,12 +93,19 @@ record Migration(
                                         living.stream().map(NodeReport::name).toList()))));
     }
 
-    /// The same machine, with a copy or without, and best at one node.
-    private static Document changed(Document before, boolean copy, Optional<String> node) {
+    /// The node that it leaves is the second of the two, also while a third is still heard to have it.
+    private static Map<String, Integer> pair(String from, Optional<String> target) {
+        return target.map(to -> Map.of(to, WEIGHT, from, WEIGHT / 2)).orElse(Map.of());
+    }
+
+    /// The same machine, with a copy or without.
+    ///
+    /// @param nodes how much it had better run on each, by peer id; empty: as before
+    private static Document changed(Document before, boolean copy, Map<String, Integer> nodes) {
         Map<String, Object> machine = fields(before.fields().get("machine"));
         machine.put("ramBackup", copy);
         Document changed = before.with("machine", machine);
-        if (node.isEmpty()) {
+        if (nodes.isEmpty()) {
             return changed;
         }
         Map<String, Object> placement = fields(before.fields().get("placement"));
@@ -106,7 +114,7 @@ record Migration(
                 // Another node was where it was moved to before.
                 .filter(each -> each.members().contains("="))
                 .forEach(each -> prefer.add(Map.of("members", each.members(), "weight", each.weight())));
-        prefer.add(Map.of("members", node.get(), "weight", WEIGHT));
+        new TreeMap<>(nodes).forEach((node, weight) -> prefer.add(Map.of("members", node, "weight", weight)));
         placement.put("prefer", prefer);
         return changed.with("placement", placement);
     }

@@ -326,7 +326,7 @@ public final class MachineEngine implements Host {
     public void look(Map<String, InetAddress> addresses) throws IOException {
         for (Restoration left : restorations.values()) {
             MachineSpec spec = left.snapshot().spec();
-            if (!addresses.containsKey(spec.name()) && left.begin()) {
+            if ((!addresses.containsKey(spec.name()) || left.keepsOthersInVain()) && left.begin()) {
                 finish(spec, left);
             }
         }

@@ -34,8 +34,17 @@ record Restoration(
         return begun.compareAndSet(false, true);
     }
 
+    /// Whether others wait for a start that would be too late.
+    boolean keepsOthersInVain() {
+        return told.isPresent() && isTooLate();
+    }
+
+    private boolean isTooLate() {
+        return System.nanoTime() - until > 0;
+    }
+
     void check() throws IOException {
-        if (System.nanoTime() - until > 0) {
+        if (isTooLate()) {
             throw new IOException("too much time has passed");
         }
     }

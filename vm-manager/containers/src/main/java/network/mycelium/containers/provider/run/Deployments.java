@@ -75,8 +75,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
                 claims,
                 volumes,
                 values,
-                new MachineMaker(
-                        machines, endophytes, claims, instance -> Directed.at(director, engine.node(), instance)));
+                new MachineMaker(machines, endophytes, claims, instance -> Directed.named(director, instance)));
         this.replicas = new Replicas(directory, director, engine.node());
     }
 

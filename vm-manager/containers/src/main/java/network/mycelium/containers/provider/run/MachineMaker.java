@@ -29,7 +29,7 @@ import network.mycelium.containers.runtime.spec.Restart;
 /// Makes the virtual machines of deployments. To all else they are containers whose program is a QEMU. Safe from any
 /// thread.
 ///
-/// @param directed what the network wants under a name on this node now
+/// @param directed what the network wants under a name now
 record MachineMaker(
         MachineEngine engine, Endophytes endophytes, Claims claims, Function<String, Optional<Deployment>> directed) {
     private static final Logger LOG = System.getLogger(MachineMaker.class.getName());
@@ -113,9 +113,11 @@ record MachineMaker(
     }
 
     /// A machine that gets a copy, or has none any more, ends for that, and its next start goes on where it was.
+    /// Where the network places it does not count: that goes by late reports, and may change in between.
     private boolean isSuspended(Machine machine, Deployment before) {
         Optional<Deployment> now = directed.apply(before.instance());
         if (now.isEmpty()
+                || machine.container().state() != Container.State.RUNNING
                 || now.get().hasCopy() == before.hasCopy()
                 || !spec(now.get()).equals(machine.spec())) {
             return false;

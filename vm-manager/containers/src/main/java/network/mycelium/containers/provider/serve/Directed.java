@@ -35,13 +35,10 @@ public final class Directed {
                 : Optional.empty();
     }
 
-    /// What the network wants a node to run under that name, if it does.
-    ///
-    /// @param node its peer id
-    public static Optional<Deployment> at(Director director, String node, String instance) {
+    /// What the network wants to run under that name, wherever; empty if nothing.
+    public static Optional<Deployment> named(Director director, String instance) {
         return director.directives().stream()
-                .filter(each -> each.key().equals(COMPONENT + "/" + instance)
-                        && director.placement(each).contains(node))
+                .filter(each -> each.key().equals(COMPONENT + "/" + instance) && each.count() != 0)
                 .flatMap(each -> document(each).stream())
                 .map(text -> Document.parse(text).deployment())
                 .findFirst();

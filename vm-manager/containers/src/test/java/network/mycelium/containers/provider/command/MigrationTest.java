@@ -75,8 +75,9 @@ class MigrationTest {
         assertThat(migration(false).move("web", "elm")).isEqualTo("elm");
         assertThat(moved).containsExactly("A");
         assertThat(signed).extracting(Deployment::hasCopy).containsExactly(true, false);
-        assertThat(signed)
-                .allSatisfy(each -> assertThat(each.placement().prefer()).containsExactly(new Preference("B", 100)));
+        assertThat(signed.getFirst().placement().prefer())
+                .containsExactly(new Preference("A", 50), new Preference("B", 100));
+        assertThat(signed.getLast().placement().prefer()).containsExactly(new Preference("B", 100));
     }
 
     @Test
