@@ -7,6 +7,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,8 +62,8 @@ public final class MachineNetwork {
     /// Null while the network has no machine. Changed with the lock of this.
     private volatile Open open;
 
-    /// Guarded by this, as what follows.
-    private int plugs;
+    /// Addresses of the machines that are connected here. Guarded by this, as what follows.
+    private final List<InetAddress> plugs = new ArrayList<>();
 
     private Set<InetAddress> machines = Set.of();
     private volatile Map<InetAddress, Way> ways = Map.of();
@@ -104,7 +105,7 @@ public final class MachineNetwork {
                 told.close();
             }
             link.close();
-            unplugged();
+            unplugged(lease.address());
         }
     }
 
@@ -170,19 +171,22 @@ public final class MachineNetwork {
         open();
         Plug plug =
                 new Plug(lease, open.overlay().connect(socket, lease), Map.of(TOKEN, Long.toString(token), UID, uid));
-        plugs++;
+        plugs.add(lease.address());
         return plug;
     }
 
-    private synchronized void unplugged() {
-        plugs--;
+    private synchronized void unplugged(InetAddress machine) {
+        plugs.remove(machine);
     }
 
     /// Leads to these machines, wherever they run, and to no others. To be called whenever something may have changed.
     ///
     /// @throws IOException in one line for people, if this node cannot reach them
-    public synchronized void look(Set<InetAddress> wanted) throws IOException {
-        if (wanted.isEmpty() && plugs == 0) {
+    public synchronized void look(Set<InetAddress> directed) throws IOException {
+        // One that is withdrawn is reached until it has ended. Else its health checks fail, and it is started anew.
+        Set<InetAddress> wanted = new HashSet<>(directed);
+        wanted.addAll(plugs);
+        if (wanted.isEmpty()) {
             if (open != null) {
                 // Their addresses may be those of containers from now on.
                 open.routes().lead(wanted);
@@ -190,7 +194,7 @@ public final class MachineNetwork {
             close();
             return;
         }
-        if (open != null && plugs == 0 && isTaken(open.own())) {
+        if (open != null && plugs.isEmpty() && isTaken(open.own())) {
             close();
         }
         open();
