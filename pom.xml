@@ -321,6 +321,7 @@
                 <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/network</directory></fileset>
                 <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/secrets</directory></fileset>
                 <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/volumes</directory></fileset>
+                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/machines</directory></fileset>
               </filesets>
             </configuration>
           </execution>
