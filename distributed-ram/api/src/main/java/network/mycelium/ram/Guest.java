@@ -30,4 +30,10 @@ public interface Guest {
     byte[] devices() throws IOException;
 
     void resume() throws IOException;
+
+    /// Whether what runs it has crashed or hangs, though nobody told it to end. Then its copy goes on. Asked after a
+    /// call has failed; it may take as long as a call.
+    default boolean hasFailed() {
+        return false;
+    }
 }

@@ -1,6 +1,8 @@
 package network.mycelium.ram.provider;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +18,7 @@ import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestHost;
 import network.mycelium.ram.Replica;
 import network.mycelium.ram.Replication;
+import network.mycelium.ram.core.flow.Throttle;
 import network.mycelium.ram.core.message.Opening;
 import network.mycelium.ram.provider.session.BackupSession;
 import network.mycelium.ram.provider.session.PrimarySession;
@@ -34,6 +37,8 @@ import org.osgi.service.metatype.annotations.Designate;
         configurationPid = RamConfig.PID)
 @Designate(ocd = RamConfig.class)
 public final class Ram implements Replication {
+    private static final Logger LOG = System.getLogger(Ram.class.getName());
+
     private final RamNode node;
     private final Optional<Path> library;
 
@@ -59,6 +64,13 @@ public final class Ram implements Replication {
                 () -> fencing,
                 () -> guests,
                 Duration.ofMillis(config.interval()));
+        try {
+            if (!config.throttle().isBlank()) {
+                node.throttle(Throttle.parse(config.throttle()));
+            }
+        } catch (IllegalArgumentException e) {
+            LOG.log(Level.WARNING, "The setting throttle of {0} is left out: {1}", RamConfig.PID, e.getMessage());
+        }
     }
 
     private static RamNode.Members members(Host host, NetworkIdentity identity) {

@@ -14,4 +14,10 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
             min = "10",
             max = "10000")
     int interval() default 100;
+
+    @AttributeDefinition(
+            description =
+                    "How a guest is slowed whose changes wait for the link: linear FROM MOST, exponential FROM MOST"
+                            + " EXPONENT, or custom FROM MOST X Y X Y ...; empty: as suits the link")
+    String throttle() default "";
 }

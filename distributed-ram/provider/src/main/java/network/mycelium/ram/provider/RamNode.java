@@ -21,6 +21,7 @@ import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestHost;
 import network.mycelium.ram.Replica;
 import network.mycelium.ram.Replication;
+import network.mycelium.ram.core.flow.Throttle;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.Opening;
 import network.mycelium.ram.core.message.Opening.Begin;
@@ -64,6 +65,7 @@ final class RamNode implements AutoCloseable {
     private final SecureRandom random = new SecureRandom();
     private final Map<Long, Side> sessions = new ConcurrentHashMap<>();
     private final AutoCloseable offer;
+    private volatile Optional<Throttle> throttle = Optional.empty();
 
     /// @param guests null while nobody runs guests here
     /// @param folder where it keeps what must outlive this process
@@ -82,10 +84,16 @@ final class RamNode implements AutoCloseable {
                 new Marks(folder.resolve("alone")),
                 new Bonds(folder.resolve("bonds")),
                 fencing,
-                members::between);
+                members::between,
+                () -> throttle);
         this.guests = guests;
         this.interval = interval;
         this.offer = host.handle(Opening.PROTOCOL, this::handle);
+    }
+
+    /// Slows guests so that are replicated from now on, whatever their links are like.
+    void throttle(Throttle chosen) {
+        throttle = Optional.of(chosen);
     }
 
     Replica replicate(Guest guest, PeerId backup, Replication.Owner owner) throws IOException {
@@ -184,6 +192,7 @@ final class RamNode implements AutoCloseable {
         boolean isStraight = join.salt().length == 0;
         // Whoever is between cannot make pieces: they are sealed.
         if (sessions.get(join.session()) instanceof BackupSession copy
+                && !copy.isOver()
                 && (!isStraight || copy.primary().equals(stream.peer()))) {
             copy.serve(stream, join.salt());
         } else if (isStraight) {

@@ -47,6 +47,39 @@ class FaultsTest {
         pair.close();
     }
 
+    @Test
+    void the_copy_goes_on_when_the_guest_crashes() throws Exception {
+        pair.replicate();
+        pair.guest.end = TestGuest.End.CRASH;
+        get(pair.moved);
+        get(pair.made.join().resumed);
+        pair.made.join().check(TestPair.PAGES);
+        assertThat(pair.guest.holds).as("what the crashed one sent last").isTrue();
+        assertThat(pair.unprotected).isNotDone();
+    }
+
+    @Test
+    void the_copy_ends_with_a_guest_that_was_told_to_end() throws Exception {
+        pair.replicate();
+        pair.guest.end = TestGuest.End.MEANT;
+        get(pair.unprotected);
+        get(pair.made.join().closed);
+        assertThat(pair.made.join().resumed).isNotDone();
+    }
+
+    @Test
+    void a_primary_hears_that_its_first_copy_was_given_up() throws Exception {
+        // The copy takes seconds, in which the primary puts no question.
+        pair.link.conditions(new Conditions(Duration.ZERO, 0, 400_000));
+        new Random(seed).nextBytes(pair.guest.disk);
+        pair.begin();
+        var copy = pair.there.copies().getFirst();
+        await().atMost(TestPair.SECONDS, TimeUnit.SECONDS)
+                .until(() -> pair.here.primaries().getFirst().status().bytes() > 0);
+        copy.close();
+        assertThat(get(pair.unprotected)).isNotEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void one_goes_on_when_a_link_carries_one_direction_alone(boolean toBackup) throws Exception {

@@ -18,10 +18,17 @@ import network.mycelium.ram.GuestOutput;
 class TestGuest implements Guest, GuestDisk, GuestOutput {
     static final int DISK = 1 << 20;
 
+    enum End {
+        MEANT,
+        CRASH
+    }
+
     final FakeGuest process;
     final byte[] disk = new byte[DISK];
     final List<Long> released = new ArrayList<>();
     volatile boolean holds;
+    /// Why it cannot be paused any more; null while it can.
+    volatile End end;
     /// Hears how many rounds were complete when it sent what is heard now.
     volatile LongConsumer outside = rounds -> {};
 
@@ -64,7 +71,15 @@ class TestGuest implements Guest, GuestDisk, GuestOutput {
     }
 
     @Override
+    public boolean hasFailed() {
+        return end == End.CRASH;
+    }
+
+    @Override
     public void pause() throws IOException {
+        if (end != null) {
+            throw new IOException("it has ended");
+        }
         synchronized (running) {
             isPaused = true;
             process.pause();

@@ -1,5 +1,7 @@
 package network.mycelium.ram.core.flow;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
 /// How much a guest is slowed as the buffer for its changes fills: not at all up to a threshold, then by a curve. A
@@ -34,6 +36,29 @@ public record Throttle(double threshold, double maximum, DoubleUnaryOperator cur
         }
         double[] curve = points.clone();
         return new Throttle(threshold, maximum, level -> between(level, curve));
+    }
+
+    /// Reads `linear 0.7 0.9`, `exponential 0.7 0.9 2` or `custom 0.7 0.9 0.5 0.1 1 1`: threshold, maximum, and
+    /// what the curve takes.
+    ///
+    /// @throws IllegalArgumentException if it is none, with how one is written
+    public static Throttle parse(String text) {
+        List<String> words = List.of(text.strip().split("\\s+"));
+        List<String> rest = words.subList(1, words.size());
+        if (rest.stream().allMatch(word -> word.matches("\\d{1,3}(\\.\\d{1,9})?"))) {
+            double[] numbers = rest.stream().mapToDouble(Double::parseDouble).toArray();
+            String curve = words.getFirst();
+            if (curve.equals("linear") && numbers.length == 2) {
+                return linear(numbers[0], numbers[1]);
+            } else if (curve.equals("exponential") && numbers.length == 3) {
+                return exponential(numbers[0], numbers[1], numbers[2]);
+            } else if (curve.equals("custom") && numbers.length > 2) {
+                return custom(numbers[0], numbers[1], Arrays.copyOfRange(numbers, 2, numbers.length));
+            }
+        }
+        throw new IllegalArgumentException(
+                "\"%s\" is no throttle; write linear 0.7 0.9, exponential 0.7 0.9 2, or custom 0.7 0.9 0.5 0.1 1 1"
+                        .formatted(text));
     }
 
     private static double between(double level, double... points) {

@@ -1,6 +1,7 @@
 package network.mycelium.ram.core.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
@@ -23,6 +24,19 @@ class FlowTest {
             assertThat(throttle.at(throttle.threshold())).isZero();
             assertThat(throttle.at(7)).isEqualTo(throttle.maximum());
         }
+    }
+
+    @Test
+    void a_curve_is_read_from_words() {
+        assertThat(Throttle.parse(" linear 0.7  0.9").at(0.85)).isEqualTo(0.45, within(1e-9));
+        assertThat(Throttle.parse("exponential 0.7 0.9 2").at(0.85)).isEqualTo(0.225, within(1e-9));
+        assertThat(Throttle.parse("custom 0.5 1 0.5 0.1 1 1").at(0.875)).isEqualTo(0.55, within(1e-9));
+        for (String wrong :
+                List.of("", "linear", "linear 0.7 NaN", "linear 0.7 0.9 2", "steep 0.7 0.9", "custom 0 1")) {
+            assertThatThrownBy(() -> Throttle.parse(wrong)).hasMessageContaining("is no throttle; write linear");
+        }
+        assertThatThrownBy(() -> Throttle.parse("linear 1 0.9")).hasMessageContaining("not from 1.0");
+        assertThatThrownBy(() -> Throttle.parse("custom 0 1 0.5")).hasMessageContaining("two numbers each");
     }
 
     @Test

@@ -21,6 +21,7 @@ import network.mycelium.ram.core.epoch.Part;
 import network.mycelium.ram.core.flow.Outbox;
 import network.mycelium.ram.core.flow.Paths;
 import network.mycelium.ram.core.flow.Profile;
+import network.mycelium.ram.core.flow.Throttle;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.PieceCodec;
 import network.mycelium.ram.core.message.Reply;
@@ -56,6 +57,7 @@ public final class Carrier implements AutoCloseable {
 
     private final Host host;
     private final Target target;
+    private final Optional<Throttle> throttle;
     private final Object lock;
     private final Consumer<Reply> replies;
     private final Outbox outbox = new Outbox();
@@ -73,10 +75,12 @@ public final class Carrier implements AutoCloseable {
     private boolean isCopied;
     private boolean closed;
 
+    /// @param throttle empty: that of the link's profile
     /// @param replies called with the lock
-    public Carrier(Host host, Target target, Object lock, Consumer<Reply> replies) {
+    public Carrier(Host host, Target target, Optional<Throttle> throttle, Object lock, Consumer<Reply> replies) {
         this.host = host;
         this.target = target;
+        this.throttle = throttle;
         this.lock = lock;
         this.replies = replies;
         this.paths = new Paths<>(target.backup());
@@ -135,7 +139,7 @@ public final class Carrier implements AutoCloseable {
     public double throttle() {
         double level = (double) least / profile().window();
         least = outbox.bytes();
-        return profile().throttle().at(level);
+        return throttle.orElse(profile().throttle()).at(level);
     }
 
     public long sent() {

@@ -55,7 +55,8 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     private final List<Reply> replies = new ArrayList<>();
     /// The same.
     private boolean isComplete;
-    private boolean isOver;
+    /// Read without the lock by who takes pieces.
+    private volatile boolean isOver;
     /// When a question was put to which the primary said that it has not gone on alone.
     private long together = Linux.micros();
 
@@ -130,13 +131,14 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
         return primary;
     }
 
-    /// Takes what comes on a stream until that ends.
+    /// Takes what comes on a stream until that ends, or this copy does: a primary that is in its first copy asks
+    /// nothing yet, and hears of the end when it opens the next stream.
     ///
     /// @param salt empty if nobody is between
     public void serve(Stream stream, byte[] salt) throws IOException {
         var line = Line.accept(stream, begin.key(), salt);
         var message = new byte[PieceCodec.MAX];
-        for (int size; (size = line.read(message)) >= 0; ) {
+        for (int size; (size = line.read(message)) >= 0 && !isOver; ) {
             Piece piece = PieceCodec.piece(message, size);
             if (piece instanceof Piece.Check(long number)) {
                 // At once, whatever is being applied.

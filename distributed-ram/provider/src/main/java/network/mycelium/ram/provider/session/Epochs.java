@@ -88,7 +88,7 @@ final class Epochs {
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "the epochs of " + guest.name() + " end", e);
-            session.broken(e.getMessage());
+            session.broken(e.getMessage(), guest.hasFailed());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

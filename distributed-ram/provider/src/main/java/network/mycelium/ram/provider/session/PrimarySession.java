@@ -60,7 +60,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         this.begin = begin;
         this.owner = owner;
         var target = new Target(backup, begin.session(), begin.key(), node.between());
-        this.sending = new Sending(node.host(), target, this, this);
+        this.sending = new Sending(node.host(), target, node.throttle().get(), this, this);
         this.questions = new Questions(node, backup, begin.session(), this::answered);
         this.fence = new GuestFence(guest.name(), node, this::locked);
         this.epochs = new Epochs(this, sending, guest, interval);
@@ -131,7 +131,15 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     }
 
     /// It cannot go on: the guest is gone, or cannot be paused.
-    synchronized void broken(String why) {
+    ///
+    /// @param hasFailed whether nobody meant that: then the backup goes on, as it does when this side has nothing
+    synchronized void broken(String why, boolean hasFailed) {
+        if (hasFailed && !isOver && pair != null && pair.isTogether() && sending.committed() > 0) {
+            LOG.log(Level.WARNING, "{0} has failed here, and its copy is to go on: {1}", guest.name(), why);
+            pair.couldNot();
+            end();
+            return;
+        }
         state = why;
         LOG.log(Level.WARNING, "{0} is not replicated any more: {1}", guest.name(), why);
         stop();
@@ -151,6 +159,10 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
 
     @Override
     public void distrust(String why) {
+        if (isOver) {
+            // It says that it has no copy any more, as it was told to.
+            return;
+        }
         LOG.log(Level.WARNING, "the backup of {0} is left: {1}", guest.name(), why);
         state = why;
         stop();

@@ -1,11 +1,13 @@
 package network.mycelium.ram.provider.session;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.libp2p.Host;
 import network.mycelium.ram.core.epoch.End;
 import network.mycelium.ram.core.epoch.Part;
 import network.mycelium.ram.core.epoch.Primary;
+import network.mycelium.ram.core.flow.Throttle;
 import network.mycelium.ram.core.message.Reply;
 import network.mycelium.ram.provider.memory.Linux;
 import network.mycelium.ram.provider.memory.NativeBytes;
@@ -38,10 +40,10 @@ final class Sending implements Primary.Effects, AutoCloseable {
     private boolean isEnding;
     private boolean closed;
 
-    Sending(Host host, Target target, Object lock, Listener listener) {
+    Sending(Host host, Target target, Optional<Throttle> throttle, Object lock, Listener listener) {
         this.lock = lock;
         this.listener = listener;
-        this.carrier = new Carrier(host, target, lock, this::replied);
+        this.carrier = new Carrier(host, target, throttle, lock, this::replied);
     }
 
     void start() {

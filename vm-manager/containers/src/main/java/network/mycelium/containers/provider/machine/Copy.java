@@ -60,7 +60,7 @@ final class Copy implements Standby {
 
     @Override
     public boolean isReady() {
-        return of.isWanted();
+        return of.isWanted() && waiting.isReady();
     }
 
     @Override

@@ -106,15 +106,29 @@ final class CopyElsewhere {
             heldSince = 0;
             return true;
         }
-        ready().ifPresent(this::move);
+        // A first copy waits for its node without end, so the network has to tell that this one is gone.
+        if (isReady() || isFirst(replica)) {
+            move(replica);
+        }
         return false;
+    }
+
+    private static boolean isFirst(Replica replica) {
+        return replica.status().state().equals("copies");
+    }
+
+    /// The machine has ended. A first copy that waits for its node would not notice that.
+    void ended() {
+        find().filter(CopyElsewhere::isFirst).ifPresent(Replica::stop);
     }
 
     private void move(Replica replica) {
         switch (places.move(replica.backup())) {
             case HAND_OVER -> {
-                LOG.log(Level.INFO, "{0} goes to {1}, for the network has it there", machine, replica.backup());
-                replica.migrate();
+                if (!isFirst(replica)) {
+                    LOG.log(Level.INFO, "{0} goes to {1}, for the network has it there", machine, replica.backup());
+                    replica.migrate();
+                }
             }
             case COPY_ELSEWHERE -> {
                 LOG.log(

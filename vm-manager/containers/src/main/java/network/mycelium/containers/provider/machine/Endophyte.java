@@ -32,7 +32,6 @@ public final class Endophyte implements Replication.Owner {
     private static final Duration MOVED = Duration.ofSeconds(10);
     /// By then the component `ram` is loaded where it can be.
     private static final Duration RAM = Duration.ofSeconds(20);
-
     /// What waits for its state ends so long after this process.
     private static final Duration WAITING = Duration.ofSeconds(10);
     /// To go on where the copy is, while this node has little time.
@@ -45,16 +44,13 @@ public final class Endophyte implements Replication.Owner {
     private final CopyElsewhere elsewhere;
     private final Thread guard = Thread.ofPlatform().daemon().unstarted(() -> repeat(this::renew));
     private final Thread care = Thread.ofPlatform().daemon().unstarted(() -> repeat(this::look));
-
     private final long begun = System.nanoTime();
 
     private volatile boolean closed;
     /// Whether it is to run here no more.
     private volatile boolean leaving;
-
     /// Null while it does not run here.
     private volatile Machine machine;
-
     /// Whether the one that is here goes on elsewhere, so that its disk here is a copy.
     private volatile boolean isGone;
     /// Called once the last copy is gone; null while it is to have any.
@@ -62,7 +58,6 @@ public final class Endophyte implements Replication.Owner {
 
     /// Guarded by this, as all below: null while there is none here.
     private Copy copy;
-
     private MachineSpec spec;
     private Wanted wanted;
     private boolean prepared;
@@ -204,16 +199,19 @@ public final class Endophyte implements Replication.Owner {
         if (first && machine == null) {
             engine.prepare(as);
         }
+        // One that has just crashed here goes on there.
+        boolean hasCopy = elsewhere.isReady();
         synchronized (this) {
             prepared = true;
             boolean isReady = elsewhere.isPossible() || System.nanoTime() - begun > RAM.toNanos();
-            return machine == null && copy == null && turn.isNow(engine.known(as, how)) && isReady;
+            return machine == null && copy == null && !hasCopy && turn.isNow(engine.known(as, how)) && isReady;
         }
     }
 
     /// The machine that ran here is gone, and may start again.
     public void ended() throws IOException {
         try {
+            elsewhere.ended();
             if (isGone) {
                 noteCopy();
             }
@@ -312,7 +310,10 @@ public final class Endophyte implements Replication.Owner {
         }
         right.settle();
         Optional<Replica> replica = elsewhere.find();
-        if (replica.isEmpty()) {
+        if (replica.isEmpty() && runs.hangs()) {
+            LOG.log(Level.WARNING, "{0} starts anew: its QEMU hangs, and it has no copy", name);
+            end();
+        } else if (replica.isEmpty()) {
             if (right.isSettled() && !right.holdsCopies() && !leaving && elsewhere.isPossible()) {
                 elsewhere.make(runs, this);
                 tell("");
@@ -350,16 +351,19 @@ public final class Endophyte implements Replication.Owner {
         synchronized (this) {
             turn.pause(MOVED);
         }
-        if (here != null) {
-            Thread.ofVirtual().name("end of " + name).start(() -> end(here.container()));
-        }
+        Thread.ofVirtual().name("end of " + name).start(() -> end(here));
     }
 
-    private void end(Container container) {
+    /// @param here null if it has crashed, and is removed already
+    private void end(Machine here) {
         try {
-            container.stop();
+            if (here == null) {
+                ended();
+            } else {
+                here.container().stop();
+            }
             right.release();
-        } catch (RuntimeFault e) {
+        } catch (RuntimeFault | IOException e) {
             // Its fence stays here, so that nobody starts another one; the watchdog goes on.
             LOG.log(Level.WARNING, "{0} does not end here: {1}", name, e.getMessage());
         }

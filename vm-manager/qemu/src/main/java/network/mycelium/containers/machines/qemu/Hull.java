@@ -35,6 +35,11 @@ final class Hull {
     /// Guarded by this; another one after the container was restarted.
     private Monitor monitor;
 
+    /// Whether its guest or its node has told it to end.
+    private volatile boolean isToEnd;
+    /// Whether the last call failed.
+    private volatile boolean isSilent;
+
     Hull(
             Description description,
             Sockets sockets,
@@ -63,7 +68,17 @@ final class Hull {
     }
 
     Map<String, Object> call(String command, Map<String, ?> arguments) throws IOException {
-        Monitor open = monitor();
+        boolean isAnswered = false;
+        try {
+            Map<String, Object> answer = call(monitor(), command, arguments);
+            isAnswered = true;
+            return answer;
+        } finally {
+            isSilent = !isAnswered;
+        }
+    }
+
+    private Map<String, Object> call(Monitor open, String command, Map<String, ?> arguments) throws IOException {
         try {
             return open.call(command, arguments, QUICK);
         } catch (IOException e) {
@@ -71,11 +86,46 @@ final class Hull {
         }
     }
 
+    private void hear(String event, Map<String, Object> data) {
+        if (event.equals("SHUTDOWN") || event.equals("GUEST_PANICKED")) {
+            isToEnd = true;
+        }
+        events.accept(event, data);
+    }
+
+    /// Its node is about to end it, or to let go of it. Of one that has ended by itself that changes nothing.
+    void toEnd() {
+        if (runs()) {
+            isToEnd = true;
+        }
+    }
+
+    /// Whether QEMU has crashed or hangs.
+    boolean hasFailed() {
+        boolean isGone = isToEnd || isSilent || !answers();
+        // It tells of its end before it closes the monitor.
+        return isGone && !isToEnd;
+    }
+
+    /// Whether QEMU did not answer the last call, and does not answer another one.
+    boolean hangs() {
+        return isSilent && !answers();
+    }
+
+    private boolean answers() {
+        try {
+            call("query-status", Map.of());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /// Connects to the monitor if need be.
     synchronized Monitor monitor() throws IOException {
         if (monitor == null || monitor.ended().isDone()) {
             try {
-                monitor = Monitor.connect(sockets.monitor(), TO_START, this::runs, events);
+                monitor = Monitor.connect(sockets.monitor(), TO_START, this::runs, this::hear);
                 prepare(monitor);
             } catch (IOException e) {
                 throw new IOException(name() + " does not run: " + reason(e), e);
@@ -114,6 +164,7 @@ final class Hull {
 
     /// Ends all of it, and leaves nothing but logs.
     void remove() throws IOException {
+        toEnd();
         try (devices) {
             closeMonitor();
             container.remove();
@@ -126,6 +177,7 @@ final class Hull {
 
     /// Lets it run on.
     void leave() throws IOException {
+        toEnd();
         closeMonitor();
         devices.close();
     }

@@ -113,6 +113,16 @@ public final class Machine implements Guest {
         }
     }
 
+    @Override
+    public boolean hasFailed() {
+        return hull.hasFailed();
+    }
+
+    /// Whether its QEMU left the last call without an answer, and one more now. Returns at once if it answered.
+    public boolean hangs() {
+        return hull.hangs();
+    }
+
     /// Whether nobody told it to go on since [#pauseAlone] gave this turn.
     boolean stoodStill(long turn) {
         return turns.get() == turn;
@@ -128,6 +138,7 @@ public final class Machine implements Guest {
     /// The same of one that is to be [removed][#remove] now, and goes on soon with the disk that it has. It stands
     /// still from this moment on.
     public Snapshot suspend(Path folder) throws IOException {
+        hull.toEnd();
         return Snapshot.take(this, folder, false);
     }
 
@@ -141,6 +152,7 @@ public final class Machine implements Guest {
     ///
     /// @param patience for its system to end by itself
     public void stop(Duration patience) throws IOException {
+        hull.toEnd();
         try {
             if (hull.runs()) {
                 // One that stands still hears nothing.

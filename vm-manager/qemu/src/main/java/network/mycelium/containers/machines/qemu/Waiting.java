@@ -40,6 +40,11 @@ final class Waiting implements Standby {
     }
 
     @Override
+    public boolean isReady() {
+        return hull.runs();
+    }
+
+    @Override
     public Guest resume(byte[] devices) throws IOException {
         return start(devices);
     }
