@@ -24,6 +24,9 @@ import network.mycelium.spores.service.Instance;
 
 /// Deployments as their addresses serve them.
 final class Views {
+    /// No port has this name. Without it a replica that takes none would name none, and so take all.
+    private static final String NO_PORT = "/";
+
     private Views() {}
 
     /// @param node this one
@@ -54,8 +57,8 @@ final class Views {
                         replica.serving(),
                         replica.deployment().revision(),
                         loads.getOrDefault(node, 0.0),
-                        1,
-                        Set.of()))
+                        deployment.endpoint().weight(replica.number()),
+                        operations(deployment, replica.number())))
                 .forEach(replicas::add);
         ToldReplica.of(deployment, told).stream()
                 .filter(other -> !other.node().equals(node))
@@ -85,8 +88,17 @@ final class Views {
                 true,
                 other.revision(),
                 loads.getOrDefault(other.node(), 0.0),
-                1,
-                Set.of());
+                deployment.endpoint().weight(other.number()),
+                operations(deployment, other.number()));
+    }
+
+    private static Set<String> operations(Deployment deployment, int number) {
+        Set<String> names = new HashSet<>(Set.of(NO_PORT));
+        deployment.ports().stream()
+                .map(network.mycelium.containers.core.Port::name)
+                .filter(name -> deployment.endpoint().takes(number, name))
+                .forEach(names::add);
+        return names;
     }
 
     private static Optional<InetAddress> own(Deployment deployment, int number) {

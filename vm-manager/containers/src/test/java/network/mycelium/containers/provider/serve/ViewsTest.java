@@ -32,6 +32,25 @@ class ViewsTest {
     }
 
     @Test
+    void replicas_have_the_weights_and_ports_that_their_deployment_gives_them() {
+        Deployment db = Document.parse("""
+                {"name": "web", "image": "a", "revision": 2, "address": "10.96.0.16",
+                 "ports": [{"name": "read", "port": 80}, {"name": "write", "port": 81}],
+                 "endpoint": {"selection": "operation-specific",
+                              "replicas": [{"number": 1, "ports": ["write"]}, {"number": 2, "weight": 5}]}}""").deployment();
+        var told = new Instance(
+                OTHER,
+                new Service(
+                        "web.default", "/mycelium/tcp/1", Map.of("replica", "web-2", "number", "2", "revision", "2")),
+                Health.PASSING);
+        List<Replica> both = Views.of(db, 2, "here", List.of(local(db, "10.97.0.2", true)), List.of(told), Map.of())
+                .replicas();
+        assertThat(both).extracting(Replica::weight).containsExactly(1, 5);
+        assertThat(both.getFirst().operations()).contains("read", "write");
+        assertThat(both.getLast().operations()).contains("read").doesNotContain("write");
+    }
+
+    @Test
     void containers_here_and_elsewhere_are_replicas_of_one_service() {
         var told = new Instance(
                 OTHER,

@@ -100,7 +100,7 @@ final class DeploymentReader {
                 fields.choice("restart", Restart.ALWAYS),
                 placement(fields.object("placement")),
                 update(fields.object("update")),
-                endpoint(fields.object("endpoint")),
+                endpoint(fields.object("endpoint"), ports),
                 access(fields.object("access")),
                 security(fields.object("security")),
                 machine,
@@ -193,16 +193,40 @@ final class DeploymentReader {
         return update;
     }
 
-    private static Endpoint endpoint(Fields fields) {
+    private static Endpoint endpoint(Fields fields, List<Port> ports) {
+        Selection selection = fields.choice("selection", Selection.LATENCY_BASED);
         var endpoint = new Endpoint(
-                fields.choice("selection", Selection.LATENCY_BASED),
+                selection,
                 fields.choice("balance", Balance.LEAST_CONNECTIONS),
                 fields.choice("failover", Failover.GRACEFUL),
                 fields.number("retries", 3, 0, 100),
                 fields.real("retrySeconds", 1, 0, 60),
-                fields.truth("proxyProtocol", false));
+                fields.truth("proxyProtocol", false),
+                fields.objects(
+                        "replicas",
+                        MOST_ITEMS,
+                        "an object with the number of a replica",
+                        item -> null,
+                        each -> share(each, selection, ports)));
         fields.done();
         return endpoint;
+    }
+
+    private static Endpoint.Share share(Fields fields, Selection selection, List<Port> ports) {
+        if (!fields.has("number")) {
+            throw fields.fault("number", "this says which replica is meant, from 1");
+        }
+        List<String> names = fields.texts("ports", MOST_ITEMS);
+        if (!names.isEmpty() && selection != Selection.OPERATION_SPECIFIC) {
+            throw fields.fault("ports", "this takes the selection operation-specific");
+        }
+        for (String name : names) {
+            if (ports.stream().noneMatch(port -> port.name().equals(name))) {
+                throw fields.fault("ports", "no port has the name \"%s\"".formatted(Fields.shown(name)));
+            }
+        }
+        return new Endpoint.Share(
+                fields.number("number", 1, 1, MOST_REPLICAS), fields.number("weight", 1, 1, 100), names);
     }
 
     private static Access access(Fields fields) {

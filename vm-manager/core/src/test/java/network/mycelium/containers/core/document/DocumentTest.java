@@ -33,6 +33,19 @@ class DocumentTest {
             """.formatted("ab".repeat(32));
 
     @Test
+    void what_a_replica_takes_must_be_able_to_hold() {
+        Map.of(
+                        "\"replicas\": [{\"weight\": 2}]", "endpoint.replicas[0].number",
+                        "\"replicas\": [{\"number\": 1, \"ports\": [\"write\"]}]",
+                                "takes the selection operation-specific",
+                        "\"selection\": \"operation-specific\", \"replicas\": [{\"number\": 1, \"ports\": [\"write\"]}]",
+                                "no port has the name")
+                .forEach((endpoint, fault) -> assertThatThrownBy(() -> Document.parse(
+                                "{\"name\": \"a\", \"image\": \"a\", \"endpoint\": {%s}}".formatted(endpoint)))
+                        .hasMessageContaining(fault));
+    }
+
+    @Test
     void a_name_and_an_image_are_enough() {
         Deployment deployment =
                 Document.parse("{\"name\": \"nginx\", \"image\": \"nginx\"}").deployment();
