@@ -1,6 +1,6 @@
 /// Content by its name, whoever has it: files that a network keeps, and that IPFS tools understand.
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 package network.mycelium.ipfs;
 
 import org.osgi.annotation.bundle.Export;

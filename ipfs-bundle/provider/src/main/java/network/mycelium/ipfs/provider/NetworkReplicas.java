@@ -182,12 +182,21 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
     }
 
     @Override
+    public Whereabouts find(Cid root) {
+        Explanation known = replication.why(root);
+        return new Whereabouts(
+                known.bytes(),
+                known.places().stream()
+                        .filter(place -> place.there() && place.trust() > 0)
+                        .map(Explanation.Place::peer)
+                        .toList());
+    }
+
+    @Override
     public void await(Cid root, Duration patience) throws IOException {
         long until = System.nanoTime() + patience.toNanos();
         try {
-            while (replication.why(root).places().stream()
-                    .noneMatch(place ->
-                            place.there() && place.trust() > 0 && !place.peer().equals(self))) {
+            while (find(root).holders().stream().allMatch(self::equals)) {
                 if (isAlone()) {
                     throw new IOException("No other member is there that could keep it");
                 }

@@ -85,6 +85,7 @@ final class Explainer {
         places.sort(Comparator.comparing(place -> !place.there()));
         return new Explanation(
                 cid,
+                root.bytes(),
                 List.copyOf(root.wanted().keySet()),
                 root.storage(),
                 Math.min(replicas, Math.max(members.size(), root.storage().replicas())),

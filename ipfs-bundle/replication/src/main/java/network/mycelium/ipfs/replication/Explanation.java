@@ -9,12 +9,14 @@ import network.mycelium.libp2p.multiformats.Cid;
 
 /// Where the replicas of one root are, and why there.
 ///
+/// @param bytes of all its blocks; 0 if nobody wants it
 /// @param owners who want it to be kept
 /// @param wanted how many replicas there should be
 /// @param steward who looks after them
 /// @param rule what the network decided
 public record Explanation(
         Cid root,
+        long bytes,
         List<PeerId> owners,
         StorageClass storage,
         int wanted,

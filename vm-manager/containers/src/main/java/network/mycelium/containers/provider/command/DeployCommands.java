@@ -16,6 +16,7 @@ import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.provider.volume.VolumeKeys;
+import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.SealedStatements;
@@ -51,12 +52,13 @@ public final class DeployCommands implements CommandGroup {
             @Reference Engine engine,
             @Reference Director director,
             @Reference Services services,
+            @Reference Volumes volumes,
             @Reference Statements statements,
             @Reference SealedStatements sealed,
             @Reference NetworkIdentity identity) {
         this.engine = engine;
         this.director = director;
-        this.directing = new Directing(engine.addresses(), director);
+        this.directing = new Directing(engine.addresses(), director, volumes::near);
         this.services = services;
         this.statements = statements;
         this.sealed = sealed;

@@ -12,6 +12,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.volume.VolumeKeys;
+import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.identity.SealedStatements;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,8 +34,12 @@ public final class DeploymentParts implements DesiredKind {
     private final Preparation preparation;
 
     @Activate
-    public DeploymentParts(@Reference Engine engine, @Reference Director director, @Reference SealedStatements sealed) {
-        this(director, new Directing(engine.addresses(), director), (document, directing) -> {
+    public DeploymentParts(
+            @Reference Engine engine,
+            @Reference Director director,
+            @Reference SealedStatements sealed,
+            @Reference Volumes volumes) {
+        this(director, new Directing(engine.addresses(), director, volumes::near), (document, directing) -> {
             Document pinned = new Pinning(engine, directing).pinned(document, false);
             VolumeKeys.prepare(pinned.deployment(), sealed);
             return pinned;

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Once;
@@ -29,11 +31,23 @@ final class Directing {
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
     private static final String DEVICE = "gpu";
     private static final int PAIR = 2;
+    /// Of a member that has the data: less than what people prefer without saying how much.
+    private static final int NEAR = 30;
+
+    private static final int MOST_PREFERENCES = 64;
 
     private final ServiceAddresses addresses;
     private final Director director;
+    private final Function<Deployment, List<String>> near;
 
+    /// For what reads no content of the network.
     Directing(ServiceAddresses addresses, Director director) {
+        this(addresses, director, deployment -> List.of());
+    }
+
+    /// @param near peer ids of the members that have what a deployment reads
+    Directing(ServiceAddresses addresses, Director director, Function<Deployment, List<String>> near) {
+        this.near = near;
         this.addresses = addresses;
         this.director = director;
     }
@@ -190,9 +204,16 @@ final class Directing {
                                 deployment.resources().processors(),
                                 gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
                         new Spread(placement.spread(), placement.most()),
-                        placement.prefer().stream()
-                                .map(each -> new Preference(each.members(), each.weight()))
-                                .toList());
+                        preferences(deployment));
+    }
+
+    private List<Preference> preferences(Deployment deployment) {
+        return Stream.concat(
+                        deployment.placement().prefer().stream()
+                                .map(each -> new Preference(each.members(), each.weight())),
+                        near.apply(deployment).stream().map(member -> new Preference(member, NEAR)))
+                .limit(MOST_PREFERENCES)
+                .toList();
     }
 
     private static int places(Deployment deployment) {

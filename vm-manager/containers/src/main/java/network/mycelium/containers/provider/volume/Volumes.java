@@ -196,6 +196,12 @@ public final class Volumes {
         }
     }
 
+    /// Peer ids of the members that have most of the content that a deployment reads; none without `ipfs` here.
+    public List<String> near(Deployment deployment) {
+        ContentCopies others = copies;
+        return others == null ? List.of() : Locality.near(deployment, others::find);
+    }
+
     /// Waits until other nodes have what containers left in volumes of the network: this one may be gone soon.
     public void awaitCopies(Duration longest) {
         ContentCopies others = copies;

@@ -26,9 +26,11 @@ import org.junit.jupiter.api.Test;
 class DirectingTest {
     private final List<Directive> directives = new ArrayList<>();
     private String course = "";
+    private List<String> near = List.of();
     private List<NodeReport> nodes = List.of();
-    private final Directing directing =
-            new Directing(ServiceAddresses.of("10.96.0.0/16"), (Director) Proxy.newProxyInstance(
+    private final Directing directing = new Directing(
+            ServiceAddresses.of("10.96.0.0/16"),
+            (Director) Proxy.newProxyInstance(
                     Director.class.getClassLoader(),
                     new Class<?>[] {Director.class},
                     (self, method, given) -> switch (method.getName()) {
@@ -36,7 +38,17 @@ class DirectingTest {
                         case "course" -> course;
                         case "nodes" -> nodes;
                         default -> List.of();
-                    }));
+                    }),
+            deployment -> near);
+
+    @Test
+    void members_that_have_its_data_are_preferred_less_than_those_that_people_name() {
+        near = List.of("oak");
+        Map<String, Object> fields = Map.of(
+                "name", "job", "image", "a", "placement", Map.of("prefer", List.of(Map.of("members", "zone=a"))));
+        assertThat(directing.directive(directing.changed(fields, true)).prefer())
+                .containsExactly(new Directive.Preference("zone=a", 50), new Directive.Preference("oak", 30));
+    }
 
     private Document deploy(Map<String, Object> fields) {
         Document document = directing.changed(fields, false);

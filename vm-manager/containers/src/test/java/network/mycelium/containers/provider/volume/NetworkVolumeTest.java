@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Sealed;
+import network.mycelium.ipfs.ContentCopies;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
@@ -232,7 +233,17 @@ class NetworkVolumeTest {
     @Test
     void a_node_that_ends_waits_until_others_have_the_last_archive() throws Exception {
         List<Cid> awaited = new ArrayList<>();
-        one.copies = (root, patience) -> awaited.add(root);
+        one.copies = new ContentCopies() {
+            @Override
+            public void await(Cid root, Duration patience) {
+                awaited.add(root);
+            }
+
+            @Override
+            public Whereabouts find(Cid root) {
+                return new Whereabouts(0, List.of());
+            }
+        };
         Held held = one.hold(DEPLOYMENT);
         one.awaitCopies(Duration.ofSeconds(5));
         assertThat(awaited).as("it is not saved yet").isEmpty();
