@@ -1,2 +1,2 @@
-/// Measures standard containers on a network, beside the same by hand.
+/// Measures standard containers and virtual machines on a network, beside the same by hand.
 package network.mycelium.bench.containers;
