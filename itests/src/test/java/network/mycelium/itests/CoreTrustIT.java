@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node that updated itself to another core goes by the distribution all the same, and one that was killed while
-/// another core was on trial tries it again.
+/// another core was on trial tries it again. A core of which nothing works does not stay.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CoreTrustIT {
     @TempDir
@@ -55,6 +55,29 @@ class CoreTrustIT {
         } catch (IOException | RuntimeException | AssertionError e) {
             // It changes from one core to the next.
             return "";
+        }
+    }
+
+    @Test
+    void a_core_whose_bundles_are_all_active_and_offer_nothing_does_not_stay() throws Exception {
+        Path dead = copy(Core.dist().resolve("core"), temp.resolve("dead/core"));
+        // Without the repository there is neither index nor manager.
+        try (Stream<Path> files = Files.walk(dead)) {
+            for (Path file : files.filter(one -> one.getFileName().toString().startsWith("repository-0")).toList()) {
+                Files.delete(file);
+            }
+        }
+        Path home = temp.resolve("home");
+        Path rejected = home.resolve("state/core-rejected");
+        try (var node = NodeProcess.start(home)) {
+            String own = await().atMost(SOON).until(() -> core(node), version -> !version.isEmpty());
+            offer(node, dead.getParent(), "9.0.0");
+            node.send("component", "load", "core@9.0.0");
+            // A core on trial has a minute for its services to come up.
+            await().atMost(SOON.multipliedBy(3)).until(() -> Files.exists(rejected) || !current(home).isEmpty());
+            assertThat(current(home)).isEmpty();
+            assertThat(Files.readString(rejected)).startsWith("9.0.0 ").contains("RepositoryIndex", "ComponentManager");
+            await().atMost(SOON).until(() -> core(node).equals(own));
         }
     }
 
