@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 class SwimSimulationTest {
     private static final int MANY = Integer.getInteger("swim.nodes", 200);
     private static final int MINUTES = Integer.getInteger("swim.minutes", 1);
+    /// From one pause of a member to its next. Each is told to all members twice, which is most of the work.
+    private static final Duration BETWEEN_PAUSES = Duration.ofMinutes(Math.min(MINUTES, 10));
 
     private static SwimNetwork network(int nodes) {
         long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
@@ -96,7 +98,7 @@ class SwimSimulationTest {
         int pausing = Math.max(5, MANY / 100);
         for (int i = 0; i < pausing; i++) {
             Node node = network.nodes.get(simulation.random().nextInt(MANY));
-            simulation.every(Duration.ofMinutes(1), () -> {
+            simulation.every(BETWEEN_PAUSES, () -> {
                 if (simulation.nowMillis() < end) {
                     node.pause(5000);
                 }
