@@ -32,10 +32,12 @@
     <!-- How often containers are deployed and undeployed, and how long nodes that run some are killed. -->
     <deployments>3</deployments>
     <chaos.minutes>1</chaos.minutes>
-    <!-- Whether running machines are moved by plan. -->
-    <migrations>false</migrations>
-    <!-- Whether both nodes of a running machine die at once. -->
-    <power.cuts>false</power.cuts>
+    <!-- Whether PostgreSQL and Redis are deployed: their images are large. -->
+    <databases>false</databases>
+    <!-- How often a running machine is moved by plan. -->
+    <migrations>0</migrations>
+    <!-- Whether a machine with a copy meets the rarer faults too, as that both its nodes die at once. -->
+    <machine.faults>false</machine.faults>
     <mutations>2000</mutations>
     <operations>1000</operations>
     <cycles>3000</cycles>
@@ -145,8 +147,9 @@
             <packages>${packages}</packages>
             <deployments>${deployments}</deployments>
             <chaos.minutes>${chaos.minutes}</chaos.minutes>
+            <databases>${databases}</databases>
             <migrations>${migrations}</migrations>
-            <power.cuts>${power.cuts}</power.cuts>
+            <machine.faults>${machine.faults}</machine.faults>
             <mutations>${mutations}</mutations>
             <operations>${operations}</operations>
             <cycles>${cycles}</cycles>
@@ -159,7 +162,7 @@
     </plugins>
   </build>
   <profiles>
-    <profile><id>soak</id><properties><kills>200</kills><boots>10000</boots><damages>100000</damages><soak.seconds>300</soak.seconds><idle.nodes>20</idle.nodes><nodes>50</nodes><deployments>1000</deployments><chaos.minutes>5</chaos.minutes><migrations>true</migrations><power.cuts>true</power.cuts><mutations>10000</mutations><helia>true</helia></properties></profile>
+    <profile><id>soak</id><properties><kills>200</kills><boots>10000</boots><damages>100000</damages><soak.seconds>300</soak.seconds><idle.nodes>20</idle.nodes><nodes>50</nodes><deployments>1000</deployments><chaos.minutes>5</chaos.minutes><databases>true</databases><migrations>9</migrations><machine.faults>true</machine.faults><mutations>10000</mutations><helia>true</helia></properties></profile>
     <profile><id>peers</id><properties><peers>true</peers></properties></profile>
     <profile><id>packages</id><properties><packages>true</packages></properties></profile>
     <profile><id>any-seed</id><activation><property><name>!seed</name></property></activation><properties><seed/></properties></profile>

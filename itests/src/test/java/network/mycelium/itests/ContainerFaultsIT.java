@@ -77,6 +77,12 @@ class ContainerFaultsIT {
             int holder = single.awaitHolder(-1);
             // Its node begins another one.
             signal(holder, Victim.WATCHDOG, "-KILL");
+            if (victims().contains(Victim.NODE)) {
+                // One that stands still stops nothing: the guard of the container does.
+                int first = holder;
+                await().atMost(SOON).untilAsserted(() -> signal(first, Victim.WATCHDOG, "-STOP"));
+                holder = takenOver(single, holder, Victim.NODE, "-KILL");
+            }
             for (Victim victim : victims()) {
                 holder = takenOver(single, holder, victim, "-KILL");
                 holder = takenOver(single, holder, victim, "-STOP");

@@ -261,6 +261,34 @@ class ContainersIT {
     }
 
     @Test
+    @Order(5)
+    void is_explained_looked_into_and_stopped_by_its_operator() throws Exception {
+        assertThat(rows(network.nodes.getFirst(), "container", "deploy", "huge", "--image", "busybox", "--memory", "999999", "--dry-run"))
+                .hasSize(3)
+                .allSatisfy(node -> assertThat(node.getString("why")).contains("needs 999999 MiB of memory"));
+        network.deploy("tool", "--image", "busybox", "--command", "sleep", "--command", "1000000");
+        NodeProcess node = network.nodes.get(network.holders("tool").getFirst());
+        String container = rows(node, "container", "list").stream().filter(row -> row.get("deployment").equals("tool")).findFirst().orElseThrow().getString("container");
+        assertThat(node.send("container", "inspect", container).ok().out()).contains("sleep", "running");
+        assertThat(rows(node, "container", "stats", container)).hasSize(1);
+
+        Path given = Files.writeString(temp.resolve("given"), "there and back");
+        Path taken = temp.resolve("taken");
+        node.send("container", "copy", given.toString(), container + ":/tmp/file").ok();
+        node.send("container", "copy", container + ":/tmp/file", taken.toString()).ok();
+        assertThat(taken).hasContent("there and back");
+
+        node.send("container", "stop", "tool").ok();
+        await().atMost(SOON).until(() -> node.send("container", "list").out().contains("stopped by an operator"));
+        assertThat(rows(node, "container", "stats")).isEmpty();
+        node.send("container", "restart", "tool").ok();
+        await().atMost(SOON).until(() -> rows(node, "container", "stats").size() == 1);
+
+        network.container("push", "busybox", "127.0.0.1:%d/copy:1".formatted(ContainerNetwork.REGISTRY)).ok();
+        assertThat(network.container("images").ok().out()).contains("copy");
+    }
+
+    @Test
     @Order(6)
     void comes_and_goes_by_a_file_of_all_that_the_network_runs() throws Exception {
         Path file = temp.resolve("all.json");

@@ -21,12 +21,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
+import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A virtual machine that goes on when its node dies, and nobody who speaks with it notices more than a pause.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -38,6 +42,8 @@ class EndophyteIT {
     private static final Duration COPIED = SOON.multipliedBy(2);
 
     private static final int ANSWER_MILLIS = 120_000;
+    private static final boolean ALL_FAULTS = Boolean.getBoolean("machine.faults");
+    private static final String SOAK = "it takes -Psoak, or -Dmachine.faults=true";
 
     @TempDir
     static Path temp;
@@ -52,7 +58,11 @@ class EndophyteIT {
         network = new ContainerNetwork(temp, 3);
         direct(network.nodes.getFirst(), "spores", "--set", "grace.seconds=4");
         network.push("guest");
-        counter = network.deploy(NAME, "--vm", "guest", "--memory", "96", "--ram-backup");
+        // The guest checks each of these pages twice a second, and changes a quarter of them.
+        Path file = Files.writeString(temp.resolve("machine.json"), """
+                {"name": "%s", "image": "guest", "resources": {"memoryMiB": 96},
+                 "machine": {"arguments": "memory=4 changed=1 rest=500", "ramBackup": true}}""".formatted(NAME));
+        counter = network.deploy("--file", file.toString());
     }
 
     @AfterAll
@@ -174,10 +184,78 @@ class EndophyteIT {
             Place second = awaitPlace();
             assertThat(second.holder()).isEqualTo(first.backup());
 
-            network.nodes.get(second.holder()).kill();
-            client.countAfter("the next one was killed");
+            assertPagesAreRight();
+
+            network.cutPower(second.holder());
+            client.countAfter("the next one lost its power");
             network.bootAgain(second.holder());
             assertThat(awaitPlace().holder()).isEqualTo(second.backup());
+            client.count(ROW);
+            assertPagesAreRight();
+        }
+    }
+
+    /// As the guest tells it where it runs now.
+    private static void assertPagesAreRight() {
+        String console = await().atMost(SOON)
+                .until(() -> network.container("logs", NAME).out(), said -> said.contains("memory: round"));
+        assertThat(console).doesNotContain("is wrong");
+    }
+
+    /// @param signal as `kill` takes it
+    private static void signalQemu(int node, String signal) throws IOException {
+        NodeProcess process = network.nodes.get(node);
+        String container = rows(process, "container", "stats").getFirst().getString("container");
+        var told = new JSONObject(process.send("container", "inspect", container, "--json").ok().out());
+        network.host(node).run("kill", signal, Long.toString(told.getLong("process")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-KILL", "-STOP"})
+    void a_machine_goes_on_where_its_copy_is_when_its_qemu_crashes_or_hangs(String signal) throws Exception {
+        assumeTrue(signal.equals("-KILL") || ALL_FAULTS, SOAK);
+        Place place = awaitPlace();
+        try (Client client = clientAt(place.other())) {
+            signalQemu(place.holder(), signal);
+            client.countAfter("its QEMU got " + signal);
+            assertThat(awaitPlace().holder()).isEqualTo(place.backup());
+            client.count(ROW);
+            assertPagesAreRight();
+        }
+    }
+
+    @Test
+    void a_copy_whose_qemu_crashed_is_made_anew() throws Exception {
+        assumeTrue(ALL_FAULTS, SOAK);
+        Place before = awaitPlace();
+        try (Client client = clientAt(before.other())) {
+            List<ProcessHandle> both = qemus();
+            signalQemu(before.backup(), "-KILL");
+            client.countAfter("the QEMU of its copy was killed");
+            await().atMost(COPIED).until(() -> !both.containsAll(qemus()));
+            Place after = awaitPlace();
+            signalQemu(after.holder(), "-KILL");
+            client.countAfter("its own was killed");
+            assertThat(awaitPlace().holder()).isEqualTo(after.backup());
+        }
+    }
+
+    @Test
+    void an_operator_pauses_its_replication_and_has_it_go_on_at_its_copy() throws Exception {
+        assumeTrue(ALL_FAULTS, SOAK);
+        Place place = awaitPlace();
+        NodeProcess holder = network.nodes.get(place.holder());
+        NodeProcess backup = network.nodes.get(place.backup());
+        String guest = rows(holder, "ram", "status").getFirst().getString("guest");
+        try (Client client = clientAt(place.other())) {
+            assertThat(rows(backup, "ram", "copies")).extracting(row -> row.getString("guest")).containsExactly(guest);
+            holder.send("ram", "pause", guest).ok();
+            await().atMost(SOON).until(() -> rows(backup, "ram", "copies").isEmpty());
+            client.count(ROW);
+            holder.patiently("ram", "resume", guest);
+            assertThat(awaitPlace()).isEqualTo(place);
+            holder.send("ram", "migrate", guest).ok();
+            await().atMost(SOON).until(() -> network.holders(NAME).equals(List.of(place.backup())));
             client.count(ROW);
         }
     }
@@ -226,7 +304,7 @@ class EndophyteIT {
 
     @Test
     void a_machine_whose_two_nodes_died_starts_from_its_disk() throws Exception {
-        assumeTrue(Boolean.getBoolean("power.cuts"), "it takes -Psoak, or -Dpower.cuts=true");
+        assumeTrue(ALL_FAULTS, SOAK);
         Place place = awaitPlace();
         network.nodes.get(place.other()).send("component", "load", "containers").ok();
         Object disk = disk(place.holder());

@@ -14,6 +14,7 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +22,19 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Virtual machines on nodes that the network chooses, at one address wherever they run.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MachinesIT {
+    private static final List<List<String>> TRACES = new ArrayList<>();
+
     @TempDir
     static Path temp;
 
@@ -38,6 +45,9 @@ class MachinesIT {
     static void deployable() throws Exception {
         begun = Instant.now();
         network = new ContainerNetwork(temp, 3);
+        for (int i = 0; i < 3; i++) {
+            TRACES.add(network.host(i).traces());
+        }
         direct(network.nodes.getFirst(), "spores");
         network.push("guest");
     }
@@ -94,6 +104,41 @@ class MachinesIT {
         return new Qemus(begun, "counter", "kept", "moving").running();
     }
 
+    /// Types a line at the serial console of a machine, from the founder, until the answer is seen.
+    private static void typeAtConsole(String name, String line, String answer) throws IOException {
+        Path seen = temp.resolve("console");
+        String command = "%s/mycelium --home %s vm console %s".formatted(NodeProcess.dist(), network.nodes.getFirst().home, name);
+        var builder = new ProcessBuilder("script", "--quiet", "--flush", "--command", command, "/dev/null")
+                .redirectErrorStream(true)
+                .redirectOutput(seen.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process terminal = builder.start();
+        try {
+            await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                terminal.getOutputStream().write((line + "\r").getBytes(US_ASCII));
+                terminal.getOutputStream().flush();
+                assertThat(seen).content().contains(answer);
+            });
+        } finally {
+            terminal.descendants().forEach(ProcessHandle::destroyForcibly);
+            terminal.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void nothing_of_them_is_left_when_the_component_is_unloaded() {
+        for (int i = 0; i < 3; i++) {
+            int host = i;
+            await().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                // Where the director loaded it, it has gone by itself.
+                network.nodes.get(host).send("component", "unload", "containers");
+                assertThat(network.host(host).traces()).isEqualTo(TRACES.get(host));
+            });
+        }
+        assertThat(qemus()).isEmpty();
+    }
+
     @Test
     void a_machine_is_reached_from_all_nodes_at_the_address_of_its_service() throws Exception {
         InetSocketAddress counter = network.deploy("counter", "--vm", "guest", "--memory", "96");
@@ -108,6 +153,7 @@ class MachinesIT {
                 .satisfies(row -> assertThat(row.getString("address")).isEqualTo(counter.getHostString()));
 
         assertThat(qemus()).hasSize(1);
+        typeAtConsole("counter", "echo $((6 * 7))nd", "42nd");
 
         network.container("undeploy", "counter").ok();
         await().atMost(SOON).until(() -> qemus().isEmpty());
@@ -153,29 +199,33 @@ class MachinesIT {
 
     @Test
     void a_machine_moves_with_its_memory_and_connections() throws Exception {
-        assumeTrue(Boolean.getBoolean("migrations"), "it takes -Psoak, or -Dmigrations=true");
+        int moves = Integer.getInteger("migrations", 0);
+        assumeTrue(moves > 0, "it takes -Psoak, or -Dmigrations=N");
         InetSocketAddress counter = network.deploy("moving", "--vm", "guest", "--memory", "96");
         int holder = holder("moving");
         int client = (holder + 1) % 3;
-        int target = (holder + 2) % 3;
         NodeProcess founder = network.nodes.getFirst();
         network.nodes.get(client).send("component", "load", "containers").ok();
         try (Socket socket =
                 await().atMost(SOON).ignoreExceptions().until(() -> connect(client, counter), Socket::isConnected)) {
             socket.setSoTimeout(60_000);
-            assertThat(count(socket, 3)).containsExactly(1, 2, 3);
-            long begun = System.nanoTime();
-            String name = target == 0 ? "founder" : "node" + target;
-            System.out.println(
-                    founder.send("vm", "migrate", "moving", name).ok().out());
-            System.out.printf("moved after %.1f s%n", (System.nanoTime() - begun) / 1e9);
-            assertThat(count(socket, 3)).containsExactly(4, 5, 6);
-            await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(network.holders("moving")).containsExactly(target));
-            await().atMost(SOON).until(() -> qemus().size() == 1);
-            assertThat(count(socket, 3)).containsExactly(7, 8, 9);
-            // It had a copy for that time alone.
-            await().atMost(SOON).until(() -> !needsRam(target));
+            assertThat(count(socket, 1)).containsExactly(1);
+            // Round the three, so also to the client's node and away from it.
+            for (int move = 1; move <= moves; move++) {
+                int target = (holder + 2 * move) % 3;
+                long begun = System.nanoTime();
+                String name = target == 0 ? "founder" : "node" + target;
+                System.out.println(
+                        founder.send("vm", "migrate", "moving", name).ok().out());
+                System.out.printf("moved after %.1f s%n", (System.nanoTime() - begun) / 1e9);
+                assertThat(count(socket, 1)).containsExactly(2 * move);
+                await().atMost(SOON)
+                        .untilAsserted(
+                                () -> assertThat(network.holders("moving")).containsExactly(target));
+                // It had a copy for that time alone.
+                await().atMost(SOON).until(() -> qemus().size() == 1 && !needsRam(target));
+                assertThat(count(socket, 1)).containsExactly(2 * move + 1);
+            }
         }
         assertThat(founder.send("vm", "migrate", "moving", "nowhere").err()).contains("There is no node nowhere");
         network.container("undeploy", "moving").ok();

@@ -88,7 +88,17 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// The same for one that was there.
     public void bootAgain(int number) throws Exception {
+        host(number).connect(true);
         nodes.set(number, boot(number));
+    }
+
+    /// A power cut of one host: its cable is pulled, and all its processes are killed, with its containers, virtual
+    /// machines and all that these have in memory. It is connected again when it [boots][#bootAgain].
+    public void cutPower(int number) throws Exception {
+        Host host = host(number);
+        host.connect(false);
+        nodes.get(number).kill();
+        Inhabitants.end(nodes.get(number).home, List.of(host.namespaces()));
     }
 
     /// Waits until so many nodes vote on who gets fences. Before that the next fault may take their majority.

@@ -31,7 +31,10 @@ final class Inhabitants {
         long self = ProcessHandle.current().pid();
         Stream<ProcessHandle> users =
                 ProcessHandle.allProcesses().filter(process -> process.pid() != self && uses(process.pid(), folder));
-        return Stream.concat(in(hosts), users).distinct().toList();
+        // A virtual machine has no files of its node as its root, and is known by who started it alone.
+        Stream<ProcessHandle> started =
+                in(hosts).flatMap(process -> Stream.concat(Stream.of(process), process.descendants()));
+        return Stream.concat(started, users).distinct().toList();
     }
 
     /// Those in the networks or among the mounts of hosts, but for the processes that hold these.
