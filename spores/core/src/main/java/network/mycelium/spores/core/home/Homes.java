@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
 
@@ -49,7 +48,6 @@ public final class Homes {
     private final Map<PeerId, Long> failed = new HashMap<>();
     private long pause;
     private long silentUntil;
-    private long isolated;
 
     /// Replaces what one source names.
     public void known(Source source, Collection<PeerId> peers) {
@@ -94,7 +92,6 @@ public final class Homes {
 
     /// Nobody of [#next] answered.
     public void allFailed(long now) {
-        isolated = isolated == 0 ? now : isolated;
         pause = Math.clamp(2 * pause, FIRST_PAUSE, MAX_PAUSE);
         silentUntil = now + pause;
     }
@@ -103,11 +100,5 @@ public final class Homes {
     public void connected() {
         pause = 0;
         silentUntil = 0;
-        isolated = 0;
-    }
-
-    /// Since when nobody answers; empty if somebody does.
-    public OptionalLong isolatedSince() {
-        return isolated == 0 ? OptionalLong.empty() : OptionalLong.of(isolated);
     }
 }

@@ -85,9 +85,7 @@ class HomesTest {
             packets += now > 600_000 ? asked : 0;
         }
         assertThat(packets).isBetween(1, 60);
-        assertThat(homes.isolatedSince()).hasValue(1);
         homes.connected();
         assertThat(homes.next(1_200_000)).isNotEmpty();
-        assertThat(homes.isolatedSince()).isEmpty();
     }
 }
