@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Charters.Change;
 import network.mycelium.identity.Charters.Charter;
@@ -252,7 +252,7 @@ public final class CharterCommands implements CommandGroup {
         }
         List<Charters.RecoveryCode> codes = office.newCodes(number);
         if (!a.has("--preview")) {
-            Files.write(
+            NetworkArguments.writeCodes(
                     NetworkArguments.ownersFile(Path.of(file)),
                     codes.stream().map(Charters.RecoveryCode::words).toList());
         }
@@ -268,9 +268,7 @@ public final class CharterCommands implements CommandGroup {
     private Object signExported(Path file, List<String> codes) throws Exception {
         NetworkIdentity.ExportedCharter exported = identity.signExported(Files.readAllBytes(file), codes);
         if (!codes.isEmpty()) {
-            Path fresh = file.resolveSibling(file.getFileName() + ".new");
-            Files.write(fresh, exported.file());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.write(file, exported.file());
         }
         Map<String, Object> values = values(exported.charter(), List.of());
         values.remove("alarms");

@@ -183,7 +183,7 @@ public final class MembershipCommands implements CommandGroup {
         if (!recovery) {
             values.put("recovery", "none: who gets this node's key has the network, for good");
         } else if (codes != null) {
-            Files.write(codes, founding.codes());
+            NetworkArguments.writeCodes(codes, founding.codes());
             values.put("recovery codes", "in %s; keep them off this machine".formatted(codes.toAbsolutePath()));
         } else {
             values.put("recovery codes", founding.codes());

@@ -1,11 +1,15 @@
 package network.mycelium.identity.provider.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
@@ -75,5 +79,11 @@ final class NetworkArguments {
                 ? Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
                 : Files.createFile(file);
+    }
+
+    /// Puts recovery codes in the place of an [#ownersFile], one a line. They survive a power cut when it returns.
+    static void writeCodes(Path file, List<String> codes) throws IOException {
+        String lines = codes.stream().map(code -> code + "\n").collect(Collectors.joining());
+        AtomicFiles.writePrivate(file, lines.getBytes(UTF_8));
     }
 }
