@@ -267,4 +267,36 @@ class NetworkChartersTest extends TestNodes {
                 .filter(member -> member.revoked())
                 .isPresent());
     }
+
+    @Test
+    void what_a_charter_changed_that_lost_is_proposed_again_on_the_one_that_won() throws Exception {
+        TestNode before = founder();
+        operator(before, "bob");
+        close();
+        nodes.clear();
+        // Each listens at a new address, so they do not find each other.
+        TestNode founder = node(before.folder.getFileName().toString());
+        TestNode bob = node("bob");
+        founder.identity.alone();
+        bob.identity.alone();
+        founder.charters.propose(new Change.Decide("task", 1, null), code(0));
+        bob.charters.propose(new Change.Decide("note", 1, null), code(0));
+        await().ignoreExceptions()
+                .until(() -> bob.swarm.connect(founder.swarm.id(), founder.swarm.addresses()) != null);
+        await().until(() -> founder.charters.rivals().size() == 1);
+        Charters.Charter won = founder.charters.present();
+        assertThat(won.rules())
+                .extracting(Charters.Rule::kind)
+                .filteredOn(List.of("task", "note")::contains)
+                .hasSize(1);
+        assertThatThrownBy(() -> founder.charters.preview(new Change.Rebase(won.hash())))
+                .isInstanceOf(IdentityException.class);
+
+        var rebase = new Change.Rebase(founder.charters.rivals().getFirst().hash());
+        assertThat(founder.charters.propose(rebase, code(0)).missing()).isZero();
+        await().until(() -> bob.charters.present().version() == won.version() + 1);
+        assertThat(bob.charters.present().rules())
+                .extracting(Charters.Rule::kind)
+                .contains("task", "note");
+    }
 }

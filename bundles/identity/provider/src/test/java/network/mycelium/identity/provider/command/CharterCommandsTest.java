@@ -147,6 +147,12 @@ class CharterCommandsTest {
     }
 
     @Test
+    void a_charter_that_lost_is_named_by_its_hash_to_be_proposed_again() {
+        run("network", "charter", "rebase", "a5a2c3ec6dbe");
+        assertThat(proposed()).isEqualTo(new Change.Rebase("a5a2c3ec6dbe"));
+    }
+
+    @Test
     void rules_name_a_number_or_the_quorum() {
         run("network", "charter", "rule", "directive", "quorum", "--validators", "bob");
         assertThat(proposed()).isEqualTo(new Change.Decide("directive", 0, List.of(BOB)));
