@@ -129,6 +129,48 @@ class SporeGroupIT {
                 again.add(network.node(name(node)));
             }
             awaitValue(again.getFirst(), "after a death");
+
+            // Only an operator's node may choose who leads, or force a group.
+            NodeProcess operator =
+                    left.contains(founder) ? again.remove(left.indexOf(founder)) : network.node(name(founder));
+            handOver(operator);
+            goOnAlone(operator, again);
         }
+    }
+
+    /// Has any other member lead, and then the operator's node, as soon as that votes.
+    private static void handOver(NodeProcess operator) {
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(operator.send("spore", "transfer").ok().out())
+                                .contains(" leads."));
+        await().atMost(SOON).untilAsserted(() -> {
+            // It is refused where that node leads already.
+            operator.send("spore", "transfer", name(operator));
+            assertThat(rows(operator, "spore", "members"))
+                    .filteredOn(row -> row.getString("role").equals("leads"))
+                    .extracting(row -> row.getString("node"))
+                    .containsExactly(name(operator));
+        });
+    }
+
+    /// All others die. The operator forces the group, which has lost nothing, and its node gets all offices.
+    private static void goOnAlone(NodeProcess operator, List<NodeProcess> others) throws Exception {
+        for (NodeProcess node : others) {
+            node.kill();
+        }
+        // Who is still taken for alive could be chosen to begin the next group.
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(rows(operator, "network", "nodes"))
+                        .filteredOn(row -> row.getBoolean("alive"))
+                        .hasSize(1));
+        operator.patiently("spore", "force");
+        awaitValue(operator, "after a death");
+        awaitPut(operator, "forced");
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(rows(operator, "spore", "managers"))
+                        .extracting(row -> row.getString("node"))
+                        .hasSize(3)
+                        .containsOnly(name(operator)));
     }
 }
