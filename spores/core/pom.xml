@@ -31,7 +31,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><systemPropertyVariables><schedules>10000</schedules></systemPropertyVariables></configuration>
+            <configuration><systemPropertyVariables><raft.schedules>10000</raft.schedules></systemPropertyVariables></configuration>
           </plugin>
         </plugins>
       </build>

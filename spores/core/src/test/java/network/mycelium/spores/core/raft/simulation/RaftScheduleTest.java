@@ -26,27 +26,72 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Groups under faults: all checkers hold, histories are linearizable, and ten election time-outs after healing
 /// all members are equal and commit again.
 class RaftScheduleTest {
-    private static final int SCHEDULES = 500;
+    private static final int SCHEDULES = Integer.getInteger("raft.schedules", 500);
 
     private static RaftSimulation group(long seed, int voters, boolean datagrams) {
+        return group(seed, voters, datagrams, RaftConfig.DEFAULT);
+    }
+
+    private static RaftSimulation group(long seed, int voters, boolean datagrams, RaftConfig config) {
         Conditions conditions = datagrams ? Conditions.LOCAL.datagrams(0.02, 0.02) : Conditions.LOCAL;
-        var group = new RaftSimulation(seed, conditions, RaftConfig.DEFAULT, voters, 2);
+        var group = new RaftSimulation(seed, conditions, config, voters, 2);
         group.clients(4, Duration.ofMillis(60));
         return group;
     }
 
+    private static Scenario scenario(String name) throws IOException {
+        try (InputStream in = RaftScheduleTest.class.getResourceAsStream("/scenarios/" + name + ".txt")) {
+            return Scenario.parse(new String(in.readAllBytes(), UTF_8));
+        }
+    }
+
     private static long survive(long seed) {
+        return survive(seed, RaftConfig.DEFAULT);
+    }
+
+    private static long survive(long seed, RaftConfig config) {
         int voters = seed % 3 == 0 ? 3 : 5;
-        RaftSimulation group = group(seed, voters, seed % 2 == 0);
+        RaftSimulation group = group(seed, voters, seed % 2 == 0, config);
         var faults = new RandomFaults(
                 group.simulation.random(), voters + 2, "learner", "voter", "remove", "transfer", "hangup");
-        group.play(faults.scenario(Duration.ofSeconds(15)));
+        // Leases promise nothing where clocks jump.
+        group.play(new Scenario(faults.scenario(Duration.ofSeconds(15)).steps().stream()
+                .filter(step -> !(config.leases() && step.action().equals("jump")))
+                .toList()));
         return group.simulation.fingerprint();
     }
 
     @Test
     void a_group_survives_random_faults_and_changes() {
         Seeds.each(SCHEDULES, RaftScheduleTest::survive);
+    }
+
+    @Test
+    void reads_by_a_lease_are_never_old_under_random_faults_and_changes() {
+        Seeds.each(100, seed -> survive(seed, RaftConfig.DEFAULT.withLeases()));
+    }
+
+    @Test
+    void nobody_else_leads_while_a_leader_that_is_cut_off_reads_by_its_lease() throws IOException {
+        Scenario scenario = scenario("lease-cut-off");
+        Seeds.each(20, seed -> {
+            var group = new RaftSimulation(seed, Conditions.LOCAL, RaftConfig.DEFAULT.withLeases(), 3, 0);
+            group.clients(8, Duration.ofMillis(20));
+            group.play(scenario);
+        });
+    }
+
+    @Test
+    void members_with_a_flipped_bit_stay_away_and_are_replaced_without_loss() throws IOException {
+        Scenario scenario = scenario("flipped-bit");
+        Seeds.each(5, seed -> {
+            RaftSimulation group = group(seed, 5, false);
+            group.play(scenario);
+            assertThat(group.node(3).machine.isUp()).isFalse();
+            assertThat(group.node(4).machine.isUp()).isFalse();
+            assertThat(group.leader().orElseThrow().status().configuration().voters())
+                    .containsExactlyInAnyOrder("1", "2", "5", "6", "7");
+        });
     }
 
     @Test
@@ -68,12 +113,9 @@ class RaftScheduleTest {
                 "three-against-three",
                 "disks"
             })
-    void a_group_survives(String scenario) throws IOException {
-        String text;
-        try (InputStream in = getClass().getResourceAsStream("/scenarios/" + scenario + ".txt")) {
-            text = new String(in.readAllBytes(), UTF_8);
-        }
-        Seeds.each(5, seed -> group(seed, 5, false).play(Scenario.parse(text)));
+    void a_group_survives(String name) throws IOException {
+        Scenario scenario = scenario(name);
+        Seeds.each(5, seed -> group(seed, 5, false).play(scenario));
     }
 
     @Test
