@@ -14,7 +14,8 @@ import network.mycelium.libp2p.PeerId;
 /// The homes of a client: members that answer its questions. It has several, so that one may die.
 ///
 /// The protocol:
-/// 1. Who answered before is asked first, then semi-nodes, then those whom a seed spore names, then all others.
+/// 1. Who answered before is asked first, then semi-nodes, then those whom a seed spore names, then those
+///    whom a home named in its digest, then all others.
 /// 2. For one question three are asked at most, one after the other, each for a second.
 /// 3. Who did not answer comes last, until it answers or half a minute has passed.
 /// 4. When all three did not answer, the client is isolated. It asks nobody for a second, then for two, then
@@ -40,8 +41,10 @@ public final class Homes {
         CACHED,
         RHIZOMORPH,
         SEED,
-        /// Members tell of it.
-        LATENT
+        /// A home named it in a digest of latent records: it keeps records, too.
+        LATENT,
+        /// It lives; whether it keeps records is not known.
+        HEARD
     }
 
     private final Map<Source, List<PeerId>> known = new EnumMap<>(Source.class);
@@ -74,7 +77,7 @@ public final class Homes {
                 .filter(one -> one.getValue().contains(peer))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElse(Source.LATENT);
+                .orElse(Source.HEARD);
     }
 
     public void answered(PeerId peer) {

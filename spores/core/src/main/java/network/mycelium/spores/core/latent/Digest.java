@@ -14,6 +14,9 @@ public final class Digest {
     /// Of one record.
     public static final int MAX_ENTRY = 64;
 
+    /// Members that a home names to a client; a client looks at no more.
+    public static final int MAX_HOMES = 32;
+
     private static final String DOMAIN = "mycelium-digest";
     private static final byte[] TYPE = {};
     private static final int FIXED = Long.BYTES + 5 + 1;

@@ -15,12 +15,26 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param records to be taken
 /// @param wanted whose records the sender lacks
 /// @param services names of which the sender wants to know who offers them
+/// @param wantsDigest whether the sender looks for further homes
+/// @param digest see [Digest]; empty if none was wanted
 public record Message(
-        byte[] sums, Map<PeerId, Long> versions, List<Told> records, List<PeerId> wanted, List<String> services) {
+        byte[] sums,
+        Map<PeerId, Long> versions,
+        List<Told> records,
+        List<PeerId> wanted,
+        List<String> services,
+        boolean wantsDigest,
+        byte[] digest) {
     /// Versions, records and wanted ones together.
     static final int MAX = 50_000;
 
     static final Message NOTHING = new Message(new byte[0], Map.of(), List.of(), List.of(), List.of());
+
+    /// One that is not about a digest.
+    public Message(
+            byte[] sums, Map<PeerId, Long> versions, List<Told> records, List<PeerId> wanted, List<String> services) {
+        this(sums, versions, records, wanted, services, false, new byte[0]);
+    }
 
     /// News.
     public static Message of(List<Told> records) {
@@ -30,8 +44,13 @@ public record Message(
     /// A client's question.
     ///
     /// @param known whose records it has
-    public static Message ask(String service, List<PeerId> known) {
-        return new Message(new byte[0], Map.of(), List.of(), known, List.of(service));
+    public static Message ask(String service, List<PeerId> known, boolean wantsDigest) {
+        return new Message(new byte[0], Map.of(), List.of(), known, List.of(service), wantsDigest, new byte[0]);
+    }
+
+    /// The same answer with a digest.
+    public Message with(byte[] sealed) {
+        return new Message(sums, versions, records, wanted, services, wantsDigest, sealed);
     }
 
     public boolean isAboutSums() {
@@ -53,6 +72,12 @@ public record Message(
                         .varint(3, told.life())));
         wanted.forEach(author -> out.bytes(4, author.bytes()));
         services.forEach(name -> out.text(5, name));
+        if (wantsDigest) {
+            out.varint(6, 1);
+        }
+        if (digest.length > 0) {
+            out.bytes(7, digest);
+        }
         return out.toBytes();
     }
 
@@ -63,6 +88,8 @@ public record Message(
         List<Told> records = new ArrayList<>();
         List<PeerId> wanted = new ArrayList<>();
         List<String> services = new ArrayList<>();
+        boolean wantsDigest = false;
+        byte[] digest = new byte[0];
         var in = new ProtoReader(bytes);
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
@@ -71,13 +98,15 @@ public record Message(
                 case 3 -> records.add(told(in.message()));
                 case 4 -> wanted.add(PeerId.parse(in.bytes()));
                 case 5 -> services.add(in.utf8());
+                case 6 -> wantsDigest = in.varint() != 0;
+                case 7 -> digest = in.bytes();
                 default -> {}
             }
             if (versions.size() + records.size() + wanted.size() + services.size() > MAX) {
                 throw new IllegalArgumentException("More than %d latent records in one message".formatted(MAX));
             }
         }
-        return new Message(sums, versions, records, wanted, services);
+        return new Message(sums, versions, records, wanted, services, wantsDigest, digest);
     }
 
     private static void version(ProtoReader in, Map<PeerId, Long> versions) {

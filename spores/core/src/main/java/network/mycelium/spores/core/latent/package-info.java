@@ -13,5 +13,6 @@
 /// Invariants: merging is commutative, associative and idempotent; no clock decides which record counts; a
 /// flood by others takes nobody's place; each field has a limit, see [LatentRecord].
 ///
-/// For clients a node packs many records into a [Digest] of at most 64 bytes each, signed once.
+/// A client that looks for further homes gets the records of its home's neighbours as a [Digest]: at most 64 bytes
+/// each, signed once.
 package network.mycelium.spores.core.latent;

@@ -33,11 +33,12 @@ class HomesTest {
     }
 
     @Test
-    void who_answered_comes_first_then_semi_nodes_then_the_seeds_then_all() {
-        homes.known(Source.LATENT, Signers.peers(9));
+    void who_answered_comes_first_then_semi_nodes_then_the_seeds_then_the_digest_then_all() {
+        homes.known(Source.HEARD, Signers.peers(9));
+        homes.known(Source.LATENT, List.of(peer(6)));
         homes.known(Source.SEED, List.of(peer(8)));
         homes.known(Source.RHIZOMORPH, List.of(peer(7)));
-        assertThat(homes.next(0)).containsExactly(peer(7), peer(8), peer(0));
+        assertThat(homes.next(0)).containsExactly(peer(7), peer(8), peer(6));
         homes.answered(peer(5));
         assertThat(homes.next(0)).containsExactly(peer(5), peer(7), peer(8));
         assertThat(homes.source(peer(5))).isEqualTo(Source.CACHED);

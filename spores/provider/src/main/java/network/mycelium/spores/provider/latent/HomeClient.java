@@ -2,28 +2,32 @@ package network.mycelium.spores.provider.latent;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.libp2p.ConnectionListener;
+import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.spores.core.home.Homes;
 import network.mycelium.spores.core.home.Homes.Source;
+import network.mycelium.spores.core.latent.Digest;
+import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
-import network.mycelium.spores.core.latent.Told;
 
 /// Asks its homes who offers a service, on a node that keeps no records of others. While none answers it goes
 /// by what was answered before. Safe from any thread.
 final class HomeClient implements ConnectionListener {
     /// For so many milliseconds an answer is taken as the present one.
     private static final long FRESH = 2_000;
-    /// After so many it is looked again who there is.
+    /// After so many it is looked again who there is, and a home is asked for further ones.
     private static final long LOOK = 30_000;
     /// Services that were asked for lately; beyond that all are asked for anew.
     private static final int MAX_ASKED = 1_000;
@@ -37,7 +41,11 @@ final class HomeClient implements ConnectionListener {
     private final LatentExchange exchange;
     private final Homes homes = new Homes();
     private final Map<String, Long> asked = new HashMap<>();
+    /// Of the last digest that named somebody, by their places.
+    private final Map<Long, Digest.Entry> named = new HashMap<>();
+
     private long looked;
+    private long digested;
     private volatile boolean came;
     private volatile String last = "no home was asked yet";
 
@@ -47,6 +55,7 @@ final class HomeClient implements ConnectionListener {
         this.records = records;
         this.exchange = exchange;
         this.looked = KeptRecords.now() - LOOK;
+        this.digested = looked;
     }
 
     /// Whoever keeps records is told that of this node.
@@ -101,7 +110,27 @@ final class HomeClient implements ConnectionListener {
         homes.known(
                 Source.SEED,
                 members.seeds().stream().filter(peer -> !peer.equals(self)).toList());
-        homes.known(Source.LATENT, living);
+        homes.known(
+                Source.LATENT,
+                living.stream()
+                        .filter(peer -> entry(peer).isPresent())
+                        .sorted(Comparator.comparingInt(
+                                peer -> -entry(peer).orElseThrow().present()))
+                        .toList());
+        homes.known(Source.HEARD, living);
+    }
+
+    private Optional<Digest.Entry> entry(PeerId peer) {
+        return Optional.ofNullable(named.get(Digest.place(peer)));
+    }
+
+    private void learn(List<Digest.Entry> digest) {
+        digested = KeptRecords.now();
+        if (!digest.isEmpty()) {
+            named.clear();
+            digest.stream().limit(Digest.MAX_HOMES).forEach(entry -> named.put(entry.place(), entry));
+            look(digested);
+        }
     }
 
     private boolean answers(PeerId home, String service) {
@@ -110,13 +139,19 @@ final class HomeClient implements ConnectionListener {
                         .anyMatch(offer -> offer.service().name().equals(service)))
                 .map(SignedRecord::author)
                 .toList();
-        var answer = new FutureTask<List<Told>>(() -> exchange.ask(home, service, known));
-        Thread thread = Thread.ofVirtual().name("question to " + home).start(answer);
+        Message question = Message.ask(service, known, KeptRecords.now() - digested >= LOOK);
+        List<Multiaddr> locations = entry(home).map(Digest.Entry::location).orElse(List.of());
+        var asking = new FutureTask<>(() -> exchange.ask(home, locations, question));
+        Thread thread = Thread.ofVirtual().name("question to " + home).start(asking);
         try {
-            records.take(answer.get(Homes.PATIENCE, TimeUnit.MILLISECONDS), home);
+            LatentExchange.Answer answer = asking.get(Homes.PATIENCE, TimeUnit.MILLISECONDS);
+            records.take(answer.records(), home);
             last = "answered by %s (%s)"
                     .formatted(home, homes.source(home).name().toLowerCase(Locale.ROOT));
             homes.answered(home);
+            if (question.wantsDigest()) {
+                learn(answer.homes());
+            }
             return true;
         } catch (ExecutionException | TimeoutException e) {
             LOG.log(Level.DEBUG, "{0} does not tell who offers {1}: {2}", home, service, e);

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.spores.core.latent.Digest;
 import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.core.latent.Spread;
@@ -36,7 +39,13 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Logger LOG = System.getLogger(LatentExchange.class.getName());
 
+    /// What a home answered.
+    ///
+    /// @param homes further ones; none if they were not asked for
+    record Answer(List<Told> records, List<Digest.Entry> homes) {}
+
     private final Host host;
+    private final Envelopes envelopes;
     private final Members members;
     private final KeptRecords records;
     private final AutoCloseable offer;
@@ -46,8 +55,9 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     private final Set<PeerId> sending = new HashSet<>();
 
     /// @param keeps whether this node keeps records of others, so that they may tell and ask it
-    LatentExchange(Host host, Members members, KeptRecords records, boolean keeps) {
+    LatentExchange(Host host, Envelopes envelopes, Members members, KeptRecords records, boolean keeps) {
         this.host = host;
+        this.envelopes = envelopes;
         this.members = members;
         this.records = records;
         this.offer = keeps ? host.handle(PROTOCOL, this) : () -> {};
@@ -123,13 +133,27 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
 
     /// Asks a member who offers a service, connected or not.
     ///
-    /// @param known whose records this node has
-    List<Told> ask(PeerId home, String service, List<PeerId> known) throws IOException {
-        try (Stream stream = host.open(home, PROTOCOL)) {
+    /// @param locations where to look for it, beside what is known
+    /// @throws IllegalArgumentException if it answers nonsense, or with a digest that it did not sign
+    Answer ask(PeerId home, List<Multiaddr> locations, Message question) throws IOException {
+        try (Stream stream = host.connect(home, locations).open(PROTOCOL)) {
             stream.timeout(PATIENCE);
-            Delimited.write(stream, Message.ask(service, known).toBytes());
-            return read(stream).records();
+            Delimited.write(stream, question.toBytes());
+            Message answer = read(stream);
+            return new Answer(
+                    answer.records(),
+                    answer.digest().length == 0 ? List.of() : Digest.open(answer.digest(), home, envelopes));
         }
+    }
+
+    /// Of the neighbours alone: of them this node knows that they answer questions, too.
+    private byte[] digest() {
+        return Digest.seal(
+                neighbours().stream()
+                        .flatMap(peer -> records.get(peer).stream())
+                        .limit(Digest.MAX_HOMES)
+                        .toList(),
+                envelopes);
     }
 
     private Stream open(PeerId to) throws IOException {
@@ -205,7 +229,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
         if (!first.services().isEmpty()) {
             records.wasRead();
             Message answer = records.exchange(exchange -> exchange.serve(first, KeptRecords.now()));
-            Delimited.write(stream, answer.toBytes());
+            Delimited.write(stream, (first.wantsDigest() ? answer.with(digest()) : answer).toBytes());
             return;
         }
         records.take(first.records(), stream.peer());

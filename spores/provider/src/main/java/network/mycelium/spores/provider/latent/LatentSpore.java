@@ -111,7 +111,7 @@ public final class LatentSpore {
         this.living = members.living();
         this.envelopes = envelopes;
         this.records = new KeptRecords(max > 0 ? max : CACHED, envelopes, members, clock, this::changed);
-        this.exchange = new LatentExchange(host, members, records, max > 0);
+        this.exchange = new LatentExchange(host, envelopes, members, records, max > 0);
         this.comparisons = new Comparisons(host, exchange);
         this.client = max > 0 ? null : new HomeClient(self, members, records, exchange);
         this.facts = new OwnFacts(host, members, records, reserved);

@@ -158,6 +158,39 @@ class LatentSporeTest {
         awaitRecords(attacked, 3);
     }
 
+    /// Asks until that home answers, each time for another service, so that no answer before counts.
+    ///
+    /// @return what the client says of its first answer
+    private static String awaitAnswer(SporeNetwork.Node client, SporeNetwork.Node home) {
+        return await().atMost(SOON)
+                .until(
+                        () -> {
+                            client.spore.lookUp("service" + System.nanoTime());
+                            return client.spore.source().orElseThrow();
+                        },
+                        source -> source.startsWith("answered by " + home.host.id()));
+    }
+
+    @Test
+    void a_client_whose_home_dies_turns_to_a_member_that_the_home_named_in_its_digest() throws Exception {
+        var home = network.node();
+        var further = network.node();
+        awaitRecords(home, 2);
+        await().atMost(SOON)
+                .until(() -> home.host
+                        .peer(further.host.id())
+                        .filter(peer -> peer.protocols().contains(LatentExchange.PROTOCOL))
+                        .isPresent());
+        // So the first answer is the home's, however long that takes.
+        further.heard(false);
+        var client = network.client();
+        assertThat(awaitAnswer(client, home)).endsWith("(heard)");
+
+        home.die();
+        further.heard(true);
+        assertThat(awaitAnswer(client, further)).endsWith("(latent)");
+    }
+
     @Test
     void a_clock_that_is_hours_behind_makes_nobody_a_liar() throws Exception {
         var first = network.node();

@@ -59,7 +59,16 @@ public final class SporeNetwork implements AutoCloseable {
         /// It is gone, and the others have noticed.
         public void die() {
             host.close();
-            living.remove(host.id());
+            heard(false);
+        }
+
+        /// Whether the others take it for alive.
+        void heard(boolean heard) {
+            if (heard) {
+                living.add(host.id());
+            } else {
+                living.remove(host.id());
+            }
             listeners.forEach(Runnable::run);
         }
 
