@@ -19,8 +19,10 @@ public interface Presence {
     /// |---|---|---|
     /// | alive | | |
     /// | suspected | 3 s of silence; at once if its connection broke and a dial is refused | not in [#present] |
-    /// | released | 10 s later, any fence of it is over, most watchers agree | what runs once may start elsewhere |
+    /// | released | 10 s later, if most watchers agree | nothing more |
     /// | dead | 12 s after it was suspected, later if few confirm it; or never heard | nobody watches it |
+    ///
+    /// No state lets what runs once start elsewhere: its fence alone decides that.
     enum State {
         ALIVE,
         SUSPECTED,
