@@ -17,7 +17,7 @@ import network.mycelium.testkit.TestNetwork;
 /// are nodes of the distribution that `mycelium.dist` names.
 public final class ComponentCost {
     /// Until a node has given back what its start took.
-    private static final Duration SETTLED = Duration.ofSeconds(20);
+    public static final Duration SETTLED = Duration.ofSeconds(20);
 
     private static final Duration WATCHED = Duration.ofSeconds(10);
     private static final double TICKS = 100;
@@ -79,7 +79,8 @@ public final class ComponentCost {
         return used;
     }
 
-    private static void pass(Duration time) {
+    /// Lets time go by.
+    public static void pass(Duration time) {
         await().pollDelay(time).atMost(time.plus(TestNetwork.SOON)).until(() -> true);
     }
 
