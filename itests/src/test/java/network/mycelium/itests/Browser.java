@@ -1,5 +1,6 @@
 package network.mycelium.itests;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -155,6 +156,24 @@ final class Browser implements AutoCloseable {
             throw new IOException(expression + ": " + answer.getJSONObject("exceptionDetails"));
         }
         return answer.getJSONObject("result").opt("value");
+    }
+
+    /// Presses keys one after the other, and lets them go.
+    ///
+    /// @param keys each a character, or a name such as `Escape`
+    void press(String... keys) throws Exception {
+        for (String key : keys) {
+            String text = key.equals("Enter") ? "\r" : key.length() == 1 ? key : "";
+            command("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "text", text));
+            command("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
+        }
+    }
+
+    void awaitValue(String expression, Object expected) {
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(
+                        () -> assertThat(value(expression)).as(expression).isEqualTo(expected));
     }
 
     /// All text that a reader sees.

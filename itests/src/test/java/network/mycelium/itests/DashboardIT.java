@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -22,7 +23,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import network.mycelium.testkit.hosts.Door;
@@ -36,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The dashboard of a node of the distribution, as a browser shows it. `-Dpictures.record=true` puts its pictures under
 /// `docs/`.
 class DashboardIT {
-    private static final String HOSTILE = "<img src=x onerror=document.title='owned'>";
+    private static final String HOSTILE = "<img src=%s onerror=document.title='owned'>";
+    private static final int MOST_PACKED_BYTES = 300_000;
     private static final Path PICTURES = Boolean.getBoolean("pictures.record")
             ? ForeignPeers.checkout().resolve("docs/pictures")
             : Path.of("target/pictures");
@@ -145,6 +149,20 @@ class DashboardIT {
     }
 
     @Test
+    void all_of_the_page_is_within_300_kb_when_it_is_packed() throws Exception {
+        var packed = new ByteArrayOutputStream();
+        try (Stream<Path> all = Files.walk(ForeignPeers.checkout().resolve("bundles/dashboard/target/page"))) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                try (var gzip = new GZIPOutputStream(packed)) {
+                    Files.copy(file, gzip);
+                }
+            }
+        }
+        System.out.printf("The page has %d bytes by gzip%n", packed.size());
+        assertThat(packed.size()).isBetween(1, MOST_PACKED_BYTES);
+    }
+
+    @Test
     void a_wrong_token_is_refused_and_a_right_one_opens_the_page() throws Exception {
         String right = token("desk");
         try (Browser browser = browser("tokens")) {
@@ -195,12 +213,54 @@ class DashboardIT {
 
             saves(page);
             withdraws(page);
-
-            network.join(founder, node("hostile"), HOSTILE);
-            browser.awaitText(HOSTILE);
-            assertThat(browser.value("document.querySelectorAll('img').length")).isEqualTo(0);
-            assertThat(browser.value("document.title").toString()).contains("meadow");
+            usesKeys(browser);
+            showsHostileText(page);
         }
+    }
+
+    /// Without a mouse: sections, the graph, the filter, dark and light.
+    private static void usesKeys(Browser browser) throws Exception {
+        String section = "document.activeElement.closest('section')?.id";
+        String shown = "document.querySelectorAll('#members tbody tr').length";
+        browser.awaitValue("document.querySelectorAll('dialog').length", 0);
+        browser.press("2");
+        browser.awaitValue(section, "components");
+        browser.press("p");
+        browser.awaitValue(section, "network");
+        browser.press("n");
+        browser.awaitValue(section, "components");
+
+        // Before the graph stand how members are grouped, and the button that saves it.
+        browser.press("1", "Tab", "Tab", "Tab", "ArrowRight");
+        browser.awaitValue("document.querySelectorAll('.node.chosen').length", 1);
+        browser.awaitText("Promote…");
+
+        // Within the filter `t` is a letter like any other.
+        browser.press("/", "a", "t", "t", "i", "c");
+        browser.awaitValue(shown, 1);
+        browser.press("Escape", "t");
+        browser.awaitValue(shown, 5);
+        browser.awaitValue("document.documentElement.dataset.theme", "dark");
+    }
+
+    /// A member's name, its label, and the problem that it reports of a component.
+    private static void showsHostileText(DashboardPage page) throws Exception {
+        String name = HOSTILE.formatted("name");
+        String label = "note=" + HOSTILE.formatted("label");
+        String problem = HOSTILE.formatted("problem");
+        network.join(founder, node("hostile"), name, "--labels", label);
+        network.publish(
+                founder,
+                TestBundle.named("test.rude", "1.0.0")
+                        .component("rude")
+                        .activator("throw new IllegalStateException(\"%s\");".formatted(problem), ""));
+        TestNetwork.direct(founder, "rude", "--labels", label);
+        page.browser().awaitText(name, label, problem);
+        page.choose(name);
+        page.browser().awaitValue("document.querySelector('#network .side h3').textContent", name);
+        assertThat(page.browser().value("document.querySelectorAll('img').length"))
+                .isEqualTo(0);
+        assertThat(page.browser().value("document.title").toString()).contains("meadow");
     }
 
     /// What should run is said by the page: first its plan, then the deed.
