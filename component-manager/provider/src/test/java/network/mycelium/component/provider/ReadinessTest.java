@@ -200,7 +200,7 @@ class ReadinessTest {
     }
 
     @Test
-    void whose_services_wait_for_those_of_others_is_told() throws Exception {
+    void whose_services_wait_for_those_of_others_is_told_unless_it_may_wait_for_a_network() throws Exception {
         Bundle bundle = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
         var runtime = new Components();
         bench.context.registerService(ServiceComponentRuntime.class, runtime, null);
@@ -220,6 +220,12 @@ class ReadinessTest {
                         "has not registered its service " + RUNNABLE
                                 + ", for it waits for network.mycelium.identity.Presence (",
                         "`network join`");
+
+        // Who can do without a network is up, unless it lacks something else alone.
+        description.properties = Map.of("mycelium.network", "optional");
+        assertThat(problem(bundle)).isEmpty();
+        runtime.unsatisfied = List.of("own");
+        assertThat(problem(bundle)).contains(RUNNABLE);
     }
 
     @Test

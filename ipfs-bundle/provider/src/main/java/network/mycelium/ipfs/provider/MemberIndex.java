@@ -16,7 +16,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// Finds content among the members of this node's network, while it belongs to one: see [ProviderIndex].
-@Component
+@Component(property = "mycelium.network=optional")
 public final class MemberIndex implements ContentRouting {
     private final ProviderIndex index;
 

@@ -44,6 +44,7 @@ import org.osgi.service.metatype.annotations.Designate;
 @Component(
         service = {Replicas.class, ContentCopies.class},
         immediate = true,
+        property = "mycelium.network=optional",
         configurationPid = ReplicationConfig.PID)
 @Designate(ocd = ReplicationConfig.class)
 public final class NetworkReplicas implements Replicas, ContentCopies {

@@ -43,6 +43,10 @@ public final class Readiness {
     /// something to do, and there may be nothing.
     private static final String CONFIGURATION = "mycelium.configuration";
 
+    /// A component with this property, set to `optional`, is not waited for while the node belongs to no network: the
+    /// rest of its bundle works without.
+    private static final String NETWORK = "mycelium.network";
+
     private final BundleContext context;
 
     private final InstalledBundles installed;
@@ -160,14 +164,7 @@ public final class Readiness {
         Set<String> awaited = byComponents(Set.of(), runtime -> {
             Set<String> found = new TreeSet<>();
             for (ComponentDescriptionDTO component : runtime.getComponentDescriptionDTOs(bundle)) {
-                Set<String> unsatisfied = new HashSet<>();
-                runtime.getComponentConfigurationDTOs(component).stream()
-                        .filter(c -> c.unsatisfiedReferences != null)
-                        .flatMap(c -> Arrays.stream(c.unsatisfiedReferences))
-                        .forEach(reference -> unsatisfied.add(reference.name));
-                Arrays.stream(component.references == null ? new ReferenceDTO[0] : component.references)
-                        .filter(reference -> unsatisfied.contains(reference.name))
-                        .forEach(reference -> found.add(reference.interfaceName));
+                found.addAll(lacked(runtime, component));
             }
             found.removeAll(declared(bundle));
             return found;
@@ -175,10 +172,27 @@ public final class Readiness {
         if (awaited.isEmpty()) {
             return "";
         }
-        String network = awaited.stream().anyMatch(name -> name.startsWith("network.mycelium.identity."))
+        String network = takesNetwork(awaited)
                 ? " (there while this node belongs to a network: `network init`, `network join`)"
                 : "";
         return ", for it waits for " + named(awaited) + network;
+    }
+
+    /// The services without which a component is not satisfied.
+    private static List<String> lacked(ServiceComponentRuntime runtime, ComponentDescriptionDTO component) {
+        Set<String> unsatisfied = new HashSet<>();
+        runtime.getComponentConfigurationDTOs(component).stream()
+                .filter(c -> c.unsatisfiedReferences != null)
+                .flatMap(c -> Arrays.stream(c.unsatisfiedReferences))
+                .forEach(reference -> unsatisfied.add(reference.name));
+        return Arrays.stream(component.references == null ? new ReferenceDTO[0] : component.references)
+                .filter(reference -> unsatisfied.contains(reference.name))
+                .map(reference -> reference.interfaceName)
+                .toList();
+    }
+
+    private static boolean takesNetwork(Collection<String> services) {
+        return services.stream().anyMatch(name -> name.startsWith("network.mycelium.identity."));
     }
 
     private static Set<String> declared(Bundle bundle) {
@@ -197,7 +211,8 @@ public final class Readiness {
         return declared;
     }
 
-    /// The services whose components all wait for somebody to configure, enable or make them.
+    /// The services whose components all wait for somebody to configure, enable or make them, or may wait for a
+    /// network.
     private Set<String> dormant(Bundle bundle) {
         return byComponents(Set.of(), runtime -> {
             Set<String> dormant = new HashSet<>();
@@ -260,7 +275,8 @@ public final class Readiness {
     private static boolean isDormant(ServiceComponentRuntime runtime, ComponentDescriptionDTO component) {
         return component.factory != null
                 || !runtime.isComponentEnabled(component)
-                || waitsForConfiguration(runtime, component);
+                || waitsForConfiguration(runtime, component)
+                || ("optional".equals(component.properties.get(NETWORK)) && takesNetwork(lacked(runtime, component)));
     }
 
     /// Asked by reflection: the core needs no health check library, and a component may bring any version of it.
