@@ -138,10 +138,8 @@ class JsonOutputIT {
         List<String> problems = new ArrayList<>();
         int answers = 0;
         for (String command : commands) {
-            List<String> words = new ArrayList<>(List.of(command));
-            words.addAll(WORDS.getOrDefault(command, List.of()));
-            words.add("--json");
-            Answer answer = node.send(words.toArray(String[]::new));
+            String[] words = words(command, WORDS);
+            Answer answer = node.send(words);
             List<String> wrong = new ArrayList<>();
             if (answer.exit() == 0 || !answer.out().isEmpty()) {
                 answers++;
@@ -169,7 +167,8 @@ class JsonOutputIT {
     void each_command_that_looks_answers_what_it_says_that_it_does() throws Exception {
         // What is directed may run on the other node alone.
         node.send("component", "load", "greeter").ok();
-        JSONObject document = described();
+        JSONObject document = described(node);
+        node.send("component", "unload", "http").ok();
         var api = ClientApi.of(document);
         assertThat(api.lacks(ClientBaselineIT.recorded().within(api)))
                 .as("what is recorded is what a node that runs describes")
@@ -182,32 +181,88 @@ class JsonOutputIT {
             if (!path.has("get")) {
                 continue;
             }
-            JSONObject done =
-                    path.getJSONObject("get").getJSONObject("responses").getJSONObject("200");
-            List<String> words = new ArrayList<>(List.of(command));
-            words.addAll(WORDS.getOrDefault(command, List.of()));
-            words.add("--json");
-            String answer = node.send(words.toArray(String[]::new)).out();
-            if (!done.has("content")) {
-                problems.add(command + " does not say what it answers");
-            } else if (!answer.isBlank()) {
-                answers++;
-                JSONObject schema = done.getJSONObject("content")
-                        .getJSONObject("application/json")
-                        .getJSONObject("schema");
-                if (!new JsonSchema(schema).fits(new JSONTokener(answer).nextValue())) {
-                    problems.add(command + " says " + schema + ", and answers " + answer);
-                }
-            }
+            String answer = node.send(words(command, WORDS)).out();
+            answers += answer.isBlank() ? 0 : 1;
+            problems.addAll(differences(command, path, answer));
         }
         assertThat(problems).isEmpty();
         assertThat(answers).isGreaterThan(25);
     }
 
-    /// The API, as the node describes it.
-    private static JSONObject described() throws Exception {
+    /// In a network of their own, for they change what the core's commands do.
+    @Test
+    void so_does_each_of_the_components_that_take_no_root() throws Exception {
+        Path homes = Files.createDirectory(temp.resolve("components"));
+        try (var own = new TestNetwork(homes)) {
+            List<NodeProcess> all = own.network(4);
+            NodeProcess founder = all.getFirst();
+            TestNetwork.direct(founder, "bft");
+            TestNetwork.direct(founder, "spores");
+            for (String component : List.of("trust", "ipfs", "ram")) {
+                founder.patiently("component", "load", component);
+            }
+            own.amend(all, "rule", "directive", "quorum", "--validators", "founder,node1,node2,node3");
+            Map<String, List<String>> words = fill(founder, homes);
+            JSONObject paths = described(founder).getJSONObject("paths");
+            List<String> problems = new ArrayList<>();
+            List<String> asked = new ArrayList<>();
+            for (String name : paths.keySet()) {
+                JSONObject path = paths.getJSONObject(name);
+                String command = name.substring(1).replace('/', ':');
+                // A watch has no answer: it prints lines until it is ended.
+                if (command.matches("(?!spore:watch)(trust|ipfs|spore|bft|ram|http):.*") && path.has("get")) {
+                    asked.add(command);
+                    String answer = founder.patiently(words(command, words)).out();
+                    assertThat(answer).as(command).isNotBlank();
+                    problems.addAll(differences(command, path, answer));
+                }
+            }
+            assertThat(problems).isEmpty();
+            assertThat(asked).containsAll(words.keySet()).contains("bft:status", "ram:status", "http:status");
+        }
+    }
+
+    /// Gives the components something to tell of.
+    ///
+    /// @return what their commands take to tell it
+    private static Map<String, List<String>> fill(NodeProcess founder, Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("notes.txt"), "notes");
+        String cid = founder.patiently("ipfs", "add", file.toString()).out().replaceAll("(?s).*?(baf\\w+).*", "$1");
+        founder.patiently("spore", "put", "app/limit", "20");
+        founder.patiently("trust", "report", "node1", "accuracy", "wrong", "sent other bytes");
+        await().atMost(TestNetwork.SOON)
+                .until(() -> founder.send("bft", "status").out().contains("votes"));
+        // It stays open to the vote.
+        TestNetwork.direct(founder, "greeter");
+        return Map.of(
+                "ipfs:why", List.of(cid),
+                "spore:get", List.of("app/limit"),
+                "spore:why", List.of("app/limit"),
+                "trust:why", List.of("node1"));
+    }
+
+    private static String[] words(String command, Map<String, List<String>> taken) {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(taken.getOrDefault(command, List.of()));
+        words.add("--json");
+        return words.toArray(String[]::new);
+    }
+
+    /// @param path what the API says of a command that looks
+    /// @return how its answer differs from that; one that is blank does not
+    private static List<String> differences(String command, JSONObject path, String answer) {
+        if (!(path.optQuery("/get/responses/200/content/application~1json/schema") instanceof JSONObject schema)) {
+            return List.of(command + " does not say what it answers");
+        }
+        return answer.isBlank() || new JsonSchema(schema).fits(new JSONTokener(answer).nextValue())
+                ? List.of()
+                : List.of(command + " says " + schema + ", and answers " + answer);
+    }
+
+    /// The API, as a node describes it. It has `http` loaded from then on.
+    private static JSONObject described(NodeProcess node) throws Exception {
         node.send("node", "config", "network.mycelium.http", "port=0").ok();
-        node.send("component", "load", "http").ok();
+        node.patiently("component", "load", "http");
         String token = new JSONObject(node.send("http", "token", "new", "reader", "--json")
                         .ok()
                         .out())
@@ -219,8 +274,6 @@ class JsonOutputIT {
                     .header("Authorization", "Bearer " + token)
                     .build();
             return new JSONObject(client.send(request, BodyHandlers.ofString()).body());
-        } finally {
-            node.send("component", "unload", "http").ok();
         }
     }
 
