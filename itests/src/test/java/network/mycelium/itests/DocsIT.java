@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
@@ -19,12 +21,21 @@ class DocsIT {
     @TempDir
     Path temp;
 
-    /// Each page on nodes of its own, all at once.
     @Test
     void whoever_follows_a_page_sees_what_it_shows() throws Exception {
+        followAll("README.md", "docs/tutorial.md", "docs/operators.md");
+    }
+
+    @Test
+    void so_does_whoever_has_one_node_and_follows_the_page_of_a_task() throws Exception {
+        followAll("docs/ipfs.md", "ipfs-bundle/README.md", "docs/spores.md", "docs/backup.md", "docs/dashboard.md");
+    }
+
+    /// Each page on nodes of its own, all at once.
+    private void followAll(String... names) throws Exception {
         List<Future<List<String>>> pages = new ArrayList<>();
         try (var all = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (String page : List.of("README.md", "docs/tutorial.md", "docs/operators.md")) {
+            for (String page : names) {
                 Path scratch = Files.createDirectory(temp.resolve(Path.of(page).getFileName() + ".nodes"));
                 pages.add(all.submit(() -> follow(page, scratch)));
             }
@@ -39,10 +50,14 @@ class DocsIT {
     /// @return what is not as it is shown
     private static List<String> follow(String page, Path scratch) throws Exception {
         List<String> problems = new ArrayList<>();
+        Set<String> headings = new HashSet<>();
         int run = 0;
         long began = System.nanoTime();
         try (var nodes = new DocumentedNodes(scratch)) {
             for (ConsoleBlock block : ConsoleBlock.of(ForeignPeers.checkout().resolve(page))) {
+                if (headings.add(block.heading())) {
+                    nodes.prepare(Groundwork.of(page, block.heading()));
+                }
                 if (block.isRun()) {
                     problems.addAll(nodes.run(block));
                     run++;

@@ -1,12 +1,15 @@
 package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +23,21 @@ import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
 
 /// The nodes of somebody who follows a page: its commands are run by a shell as they stand there, with `mycelium` of
-/// the distribution, in a home folder and a `/tmp` of their own.
+/// the distribution, in a home folder and a `/tmp` of their own. So are the folders for backups and of a stick.
 final class DocumentedNodes implements AutoCloseable {
     private static final Pattern UP = Pattern.compile("mycelium (?:--home (\\S+) )?up");
+    private static final Pattern OF_THE_MACHINE = Pattern.compile("(?<=[ >])/(var/backups|etc/mycelium|media/stick)");
 
     private final Path scratch;
     private final Path home;
+    private final Path machine;
     private final PageReader reader = new PageReader();
     private final List<NodeProcess> nodes = new ArrayList<>();
 
     DocumentedNodes(Path scratch) throws IOException {
         this.scratch = scratch;
         this.home = Files.createDirectories(scratch.resolve("home"));
+        this.machine = scratch.resolve("machine");
         Path bin = Files.createDirectories(scratch.resolve("bin"));
         Path script = bin.resolve("mycelium");
         Files.writeString(
@@ -54,8 +60,19 @@ final class DocumentedNodes implements AutoCloseable {
         return reader.follow(block, this::run);
     }
 
+    /// Runs commands that no page shows. Each is given until it succeeds.
+    void prepare(List<String> commands) {
+        for (String command : commands) {
+            await().pollDelay(Duration.ZERO).atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
+                List<String> output = new ArrayList<>();
+                assertThat(run(command, output)).as("%s: %s", command, output).isZero();
+            });
+        }
+    }
+
     private int run(String written, List<String> output) throws Exception {
         String command = written.replace("./mycelium", "mycelium").replace("/tmp/", scratch + "/");
+        command = OF_THE_MACHINE.matcher(command).replaceAll(Matcher.quoteReplacement(machine.toString()) + "$0");
         Matcher up = UP.matcher(command);
         if (up.matches()) {
             nodes.add(NodeProcess.start(up.group(1) == null ? home.resolve(".mycelium/node") : Path.of(up.group(1))));
@@ -90,7 +107,9 @@ final class DocumentedNodes implements AutoCloseable {
         }
         Files.readString(out, StandardCharsets.UTF_8)
                 .lines()
-                .map(line -> line.replace(home.toString(), "~").replace(scratch + "/", "/tmp/"))
+                .map(line -> line.replace(machine.toString(), "")
+                        .replace(home.toString(), "~")
+                        .replace(scratch + "/", "/tmp/"))
                 .forEach(output::add);
         return process.exitValue();
     }

@@ -1,0 +1,48 @@
+package network.mycelium.itests;
+
+import java.util.List;
+import java.util.Map;
+
+/// What a page takes for granted and does not show: commands that are given before the first block under a heading.
+final class Groundwork {
+    private static final String UP = "mycelium up";
+    private static final String INIT = "mycelium init --network-name first --no-recovery";
+    /// What stands still while it starts does not hang.
+    private static final String PATIENT =
+            "mycelium node config network.mycelium.component start.timeout.millis=60000 ready.timeout.millis=60000";
+
+    /// Always the same bytes, so that they have the CIDs that the pages show.
+    private static final String PHOTOS = """
+            mkdir -p ~/photos/summer /media/stick && cd ~/photos
+            echo 'Photos of the valley' >readme.txt
+            seq 1 400000 | head -c 1843200 >valley.jpg
+            seq 400000 600000 | head -c 900000 >summer/lake.jpg""";
+
+    private static final String PASSPHRASE = """
+            mkdir -p /var/backups/mycelium /etc/mycelium
+            echo 'a long way to the cellar' >/etc/mycelium/backup-passphrase""";
+
+    private static final String LOSS = """
+            process=$(mycelium node status | awk '$1 == "process" { print $2 }')
+            kill -KILL "$process" && tail -s 0.1 --pid "$process" -f /dev/null && rm -r ~/.mycelium/node""";
+
+    private static final Map<String, List<String>> BY_HEADING = Map.of(
+            "docs/ipfs.md#Files by their content",
+            List.of(UP, PATIENT, INIT, PHOTOS),
+            "ipfs-bundle/README.md#ipfs",
+            List.of(UP, PATIENT, PHOTOS, "mycelium component load ipfs"),
+            "docs/spores.md#Load it",
+            List.of(UP, PATIENT, INIT, "mkdir -p /var/backups"),
+            "docs/backup.md#Back up a node",
+            List.of(UP, INIT, PASSPHRASE),
+            "docs/backup.md#Restore a node",
+            List.of(LOSS),
+            "docs/dashboard.md#Open it",
+            List.of(UP, PATIENT, "mycelium node config network.mycelium.http port=0"));
+
+    private Groundwork() {}
+
+    static List<String> of(String page, String heading) {
+        return BY_HEADING.getOrDefault(page + "#" + heading, List.of());
+    }
+}
