@@ -30,7 +30,7 @@
     <!-- Whether the packages of `mycelium dist` are made and tried: it takes root, debootstrap and minutes. -->
     <packages>false</packages>
     <!-- How often containers are deployed and undeployed, and how long nodes that run some are killed. -->
-    <deployments>3</deployments>
+    <deployments>16</deployments>
     <chaos.minutes>1</chaos.minutes>
     <!-- Whether PostgreSQL and Redis are deployed: their images are large. -->
     <databases>false</databases>
@@ -162,7 +162,7 @@
     </plugins>
   </build>
   <profiles>
-    <profile><id>soak</id><properties><kills>200</kills><boots>10000</boots><damages>100000</damages><soak.seconds>300</soak.seconds><idle.nodes>20</idle.nodes><nodes>50</nodes><deployments>1000</deployments><chaos.minutes>5</chaos.minutes><databases>true</databases><migrations>9</migrations><machine.faults>true</machine.faults><mutations>10000</mutations><helia>true</helia></properties></profile>
+    <profile><id>soak</id><properties><kills>200</kills><boots>10000</boots><damages>100000</damages><soak.seconds>300</soak.seconds><idle.nodes>20</idle.nodes><nodes>50</nodes><deployments>3600</deployments><chaos.minutes>5</chaos.minutes><databases>true</databases><migrations>9</migrations><machine.faults>true</machine.faults><mutations>10000</mutations><helia>true</helia></properties></profile>
     <profile><id>peers</id><properties><peers>true</peers></properties></profile>
     <profile><id>packages</id><properties><packages>true</packages></properties></profile>
     <profile><id>any-seed</id><activation><property><name>!seed</name></property></activation><properties><seed/></properties></profile>

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContainersIT {
     private static final long MAY_STAY = 5_000_000;
+    /// What is undeployed runs on for some seconds. So many at once make about one deployment a second.
+    private static final int AT_ONCE = 8;
 
     @TempDir
     static Path temp;
@@ -263,19 +265,34 @@ class ContainersIT {
     @Test
     @Order(5)
     void is_explained_looked_into_and_stopped_by_its_operator() throws Exception {
-        assertThat(rows(network.nodes.getFirst(), "container", "deploy", "huge", "--image", "busybox", "--memory", "999999", "--dry-run"))
+        assertThat(rows(
+                        network.nodes.getFirst(),
+                        "container",
+                        "deploy",
+                        "huge",
+                        "--image",
+                        "busybox",
+                        "--memory",
+                        "999999",
+                        "--dry-run"))
                 .hasSize(3)
                 .allSatisfy(node -> assertThat(node.getString("why")).contains("needs 999999 MiB of memory"));
         network.deploy("tool", "--image", "busybox", "--command", "sleep", "--command", "1000000");
         NodeProcess node = network.nodes.get(network.holders("tool").getFirst());
-        String container = rows(node, "container", "list").stream().filter(row -> row.get("deployment").equals("tool")).findFirst().orElseThrow().getString("container");
+        String container = rows(node, "container", "list").stream()
+                .filter(row -> row.get("deployment").equals("tool"))
+                .findFirst()
+                .orElseThrow()
+                .getString("container");
         assertThat(node.send("container", "inspect", container).ok().out()).contains("sleep", "running");
         assertThat(rows(node, "container", "stats", container)).hasSize(1);
 
         Path given = Files.writeString(temp.resolve("given"), "there and back");
         Path taken = temp.resolve("taken");
-        node.send("container", "copy", given.toString(), container + ":/tmp/file").ok();
-        node.send("container", "copy", container + ":/tmp/file", taken.toString()).ok();
+        node.send("container", "copy", given.toString(), container + ":/tmp/file")
+                .ok();
+        node.send("container", "copy", container + ":/tmp/file", taken.toString())
+                .ok();
         assertThat(taken).hasContent("there and back");
 
         node.send("container", "stop", "tool").ok();
@@ -284,7 +301,8 @@ class ContainersIT {
         node.send("container", "restart", "tool").ok();
         await().atMost(SOON).until(() -> rows(node, "container", "stats").size() == 1);
 
-        network.container("push", "busybox", "127.0.0.1:%d/copy:1".formatted(ContainerNetwork.REGISTRY)).ok();
+        network.container("push", "busybox", "127.0.0.1:%d/copy:1".formatted(ContainerNetwork.REGISTRY))
+                .ok();
         assertThat(network.container("images").ok().out()).contains("copy");
     }
 
@@ -305,15 +323,35 @@ class ContainersIT {
         network.awaitGone("filed");
     }
 
+    /// Deploys and undeploys under one name, with one to three replicas.
+    private static Void comeAndGo(int first, int cycles) throws IOException {
+        String name = "again" + first;
+        for (int i = first; i < cycles; i += AT_ONCE) {
+            String replicas = Integer.toString(3 - i % 3);
+            network.deploy(
+                    name, "--image", "busybox", "--replicas", replicas, "--command", "sleep", "--command", "1000000");
+            network.undeploy(name);
+        }
+        return null;
+    }
+
     @Test
     @Order(7)
+    @Timeout(value = 3, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void leaves_nothing_after_many_deployments() throws Exception {
-        int cycles = Seeds.rounds("deployments", 3);
-        for (int i = 0; i < cycles; i++) {
-            network.deploy(
-                    "again", "--image", "busybox", "--replicas", "3", "--command", "sleep", "--command", "1000000");
-            network.undeploy("again");
+        int cycles = Seeds.rounds("deployments", 16);
+        long begun = System.nanoTime();
+        try (ExecutorService operators = Executors.newFixedThreadPool(AT_ONCE)) {
+            List<Future<?>> all = new ArrayList<>();
+            for (int i = 0; i < Math.min(AT_ONCE, cycles); i++) {
+                int first = i;
+                all.add(operators.submit(() -> comeAndGo(first, cycles)));
+            }
+            for (Future<?> one : all) {
+                one.get();
+            }
         }
+        System.out.printf("%d deployments in %.0f s%n", cycles, (System.nanoTime() - begun) / 1e9);
         // The director lets go a moment later.
         await().atMost(SOON)
                 .until(() -> network.nodes

@@ -63,7 +63,8 @@ class CoreTrustIT {
         Path dead = copy(Core.dist().resolve("core"), temp.resolve("dead/core"));
         // Without the repository there is neither index nor manager.
         try (Stream<Path> files = Files.walk(dead)) {
-            for (Path file : files.filter(one -> one.getFileName().toString().startsWith("repository-0")).toList()) {
+            for (Path file : files.filter(one -> one.getFileName().toString().startsWith("repository-0"))
+                    .toList()) {
                 Files.delete(file);
             }
         }
@@ -74,7 +75,8 @@ class CoreTrustIT {
             offer(node, dead.getParent(), "9.0.0");
             node.send("component", "load", "core@9.0.0");
             // A core on trial has a minute for its services to come up.
-            await().atMost(SOON.multipliedBy(3)).until(() -> Files.exists(rejected) || !current(home).isEmpty());
+            await().atMost(SOON.multipliedBy(3))
+                    .until(() -> Files.exists(rejected) || !current(home).isEmpty());
             assertThat(current(home)).isEmpty();
             assertThat(Files.readString(rejected)).startsWith("9.0.0 ").contains("RepositoryIndex", "ComponentManager");
             await().atMost(SOON).until(() -> core(node).equals(own));

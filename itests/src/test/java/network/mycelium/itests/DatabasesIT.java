@@ -105,7 +105,8 @@ class DatabasesIT {
                 .filter(name -> name.startsWith(service))
                 .findFirst()
                 .orElseThrow();
-        var told = new JSONObject(node.send("container", "inspect", container, "--json").ok().out());
+        var told = new JSONObject(
+                node.send("container", "inspect", container, "--json").ok().out());
         ProcessHandle server = ProcessHandle.of(told.getLong("process")).orElseThrow();
         server.destroyForcibly();
         await().atMost(SOON).until(() -> !server.isAlive());

@@ -206,7 +206,8 @@ class EndophyteIT {
     private static void signalQemu(int node, String signal) throws IOException {
         NodeProcess process = network.nodes.get(node);
         String container = rows(process, "container", "stats").getFirst().getString("container");
-        var told = new JSONObject(process.send("container", "inspect", container, "--json").ok().out());
+        var told = new JSONObject(
+                process.send("container", "inspect", container, "--json").ok().out());
         network.host(node).run("kill", signal, Long.toString(told.getLong("process")));
     }
 
@@ -248,7 +249,9 @@ class EndophyteIT {
         NodeProcess backup = network.nodes.get(place.backup());
         String guest = rows(holder, "ram", "status").getFirst().getString("guest");
         try (Client client = clientAt(place.other())) {
-            assertThat(rows(backup, "ram", "copies")).extracting(row -> row.getString("guest")).containsExactly(guest);
+            assertThat(rows(backup, "ram", "copies"))
+                    .extracting(row -> row.getString("guest"))
+                    .containsExactly(guest);
             holder.send("ram", "pause", guest).ok();
             await().atMost(SOON).until(() -> rows(backup, "ram", "copies").isEmpty());
             client.count(ROW);

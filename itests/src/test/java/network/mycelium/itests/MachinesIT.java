@@ -107,7 +107,8 @@ class MachinesIT {
     /// Types a line at the serial console of a machine, from the founder, until the answer is seen.
     private static void typeAtConsole(String name, String line, String answer) throws IOException {
         Path seen = temp.resolve("console");
-        String command = "%s/mycelium --home %s vm console %s".formatted(NodeProcess.dist(), network.nodes.getFirst().home, name);
+        String command = "%s/mycelium --home %s vm console %s"
+                .formatted(NodeProcess.dist(), network.nodes.getFirst().home, name);
         var builder = new ProcessBuilder("script", "--quiet", "--flush", "--command", command, "/dev/null")
                 .redirectErrorStream(true)
                 .redirectOutput(seen.toFile());
@@ -130,11 +131,13 @@ class MachinesIT {
     void nothing_of_them_is_left_when_the_component_is_unloaded() {
         for (int i = 0; i < 3; i++) {
             int host = i;
-            await().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-                // Where the director loaded it, it has gone by itself.
-                network.nodes.get(host).send("component", "unload", "containers");
-                assertThat(network.host(host).traces()).isEqualTo(TRACES.get(host));
-            });
+            await().atMost(SOON.multipliedBy(2))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        // Where the director loaded it, it has gone by itself.
+                        network.nodes.get(host).send("component", "unload", "containers");
+                        assertThat(network.host(host).traces()).isEqualTo(TRACES.get(host));
+                    });
         }
         assertThat(qemus()).isEmpty();
     }
