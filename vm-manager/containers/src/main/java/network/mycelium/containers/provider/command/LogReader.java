@@ -100,8 +100,10 @@ record LogReader(Reach reach, PrintStream out) {
         }
 
         private void end() throws IOException {
+            String text = line.toString(StandardCharsets.UTF_8);
             synchronized (out) {
-                out.println(name.get() + line.toString(StandardCharsets.UTF_8));
+                // A console ends its lines with a carriage return, which would be shown as an escape.
+                out.println(name.get() + (text.endsWith("\r") ? text.substring(0, text.length() - 1) : text));
                 if (out.checkError()) {
                     throw new IOException("Nobody reads the log any more");
                 }

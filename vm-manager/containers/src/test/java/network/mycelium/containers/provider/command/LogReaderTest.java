@@ -49,6 +49,14 @@ class LogReaderTest {
         Files.writeString(Files.createDirectories(folder.resolve(name)).resolve("log"), text);
     }
 
+    @Test
+    void lines_of_a_console_end_as_others_do() throws Exception {
+        try (var lines = LogReader.lines(reader.out(), () -> "")) {
+            lines.write("login:\r\n\r\n1\r2\n".getBytes(StandardCharsets.UTF_8));
+        }
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("login:\n\n1\r2\n");
+    }
+
     private List<String> read(boolean named, String... names) throws Exception {
         reader.read(
                 List.of(names).stream()
