@@ -29,7 +29,7 @@ public final class MachinesBench {
     /// Of one measurement.
     private static final Duration SPAN = Duration.ofSeconds(8);
 
-    private static final Pattern ROUND = Pattern.compile("memory: round (\\d+)\\s");
+    private static final Pattern ROUND = Pattern.compile("memory: round (\\d+)");
     private static final String SPEED = "rounds of the guest";
     private static final String MEDIAN = "round trip, p50";
     private static final String TAIL = "round trip, p99";
@@ -107,11 +107,13 @@ public final class MachinesBench {
     }
 
     private static boolean isProtected(NodeProcess node) throws IOException {
-        return node.send("ram", "status").out().contains("protected");
+        return node.send("ram", "status").out().matches("(?s).*  protected  .*");
     }
 
     private void steady() throws Exception {
         NodeProcess holder = network.nodes.get(awaitCopy());
+        // Until what does it is compiled.
+        Thread.sleep(SPAN);
         Span with = span();
         JSONObject status = rows(holder, "ram", "status").getFirst();
         figures.value("changed in an epoch", "MB", status.getLong("changed bytes") / 1e6);
@@ -121,7 +123,7 @@ public final class MachinesBench {
         holder.send("ram", "pause", status.getString("guest")).ok();
         await(() -> !isProtected(holder));
         Span without = span();
-        holder.send("ram", "resume", status.getString("guest")).ok();
+        holder.patiently("ram", "resume", status.getString("guest"));
         figures.value(SPEED, "1/s", with.rounds);
         figures.peer(SPEED, WITHOUT, without.rounds);
         figures.value(MEDIAN, "ms", with.millis(0.5));

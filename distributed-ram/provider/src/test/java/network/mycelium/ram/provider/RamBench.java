@@ -204,17 +204,19 @@ final class RamBench implements Replication.Owner {
 
     /// From the SIGKILL of a node and its guest until the other node has the guest go on.
     private void deaths() throws Exception {
-        fencing.term = Duration.ofMillis(1_500);
+        // A pair of before may have the guest's fence still.
+        var fresh = new FakeFencing();
+        fresh.term = Duration.ofMillis(1_500);
         List<Double> times = new ArrayList<>();
         try (Swarm host = swarm()) {
-            FarFencing.serve(host, fencing);
+            FarFencing.serve(host, fresh);
             for (int i = 0; i < DEATHS; i++) {
                 var made = new CompletableFuture<TestStandby>();
                 var node = new RamNode(
                         host,
                         peer -> true,
                         next(),
-                        () -> fencing,
+                        () -> fresh,
                         () -> (name, description) -> {
                             made.complete(new TestStandby(TestPair.BYTES));
                             return made.join();
