@@ -20,7 +20,9 @@ import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.director.instance.Revisions;
+import network.mycelium.component.director.member.Members;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.statement.Versions;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,6 +170,15 @@ class NetworkInstancesTest {
         soon(() -> assertThat(director.course(change)).isEqualTo("0 of 1 have changed"));
         healths.put("north", new InstanceHealth.Health(InstanceHealth.State.HEALTHY, "", "b"));
         soon(() -> assertThat(director.course(change)).isEmpty());
+    }
+
+    @Test
+    void a_member_that_cannot_run_the_new_settings_holds_up_no_change() {
+        for (String state : List.of(NodeState.STARTING, NodeState.ACTIVE, NodeState.FAILED, NodeState.UNFIT)) {
+            var member = Members.heard(0, 0, new Running("weather/north", "1.0.0", state, ""));
+            assertThat(member.hasTried("weather/north", Versions.parse("1.0.0")))
+                    .isEqualTo(!state.equals(NodeState.STARTING));
+        }
     }
 
     @Test

@@ -132,7 +132,7 @@ public final class InstanceDirection {
                 .toList();
         Versions wanted = Versions.parse(versions.versions());
         long changed = concerned.stream()
-                .filter(one -> one.hasStarted(directive.key(), wanted))
+                .filter(one -> one.hasTried(directive.key(), wanted))
                 .count();
         return changed == concerned.size() ? "" : "%d of %d have changed".formatted(changed, concerned.size());
     }

@@ -43,10 +43,10 @@ public record LiveMember(
         return running(component).anyMatch(r -> r.state().equals(NodeState.ACTIVE));
     }
 
-    /// Whether it has started one of these versions of a component. That may have failed since.
-    public boolean hasStarted(String component, Versions versions) {
+    /// Whether it is through with starting one of these versions of a component: it runs, failed, or cannot run there.
+    public boolean hasTried(String component, Versions versions) {
         return running(component)
-                .filter(r -> r.state().equals(NodeState.ACTIVE) || r.state().equals(NodeState.FAILED))
+                .filter(r -> NodeState.isPlaced(r.state()) && !r.state().equals(NodeState.STARTING))
                 .anyMatch(r -> versions.includes(r.version()));
     }
 
