@@ -48,5 +48,11 @@ public interface Replication {
 
         /// It goes on elsewhere: the paused one here is to be ended. What it sent and what is held was never heard.
         void moved();
+
+        /// It [has failed][Guest#hasFailed] here, and is to be ended as well. Its backup was left to go on, and may not
+        /// be able to: then the disk here is all that there is.
+        default void failed() {
+            moved();
+        }
     }
 }

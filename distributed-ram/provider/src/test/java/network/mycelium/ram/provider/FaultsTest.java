@@ -51,11 +51,21 @@ class FaultsTest {
     void the_copy_goes_on_when_the_guest_crashes() throws Exception {
         pair.replicate();
         pair.guest.end = TestGuest.End.CRASH;
-        get(pair.moved);
+        get(pair.failed);
         get(pair.made.join().resumed);
         pair.made.join().check(TestPair.PAGES);
         assertThat(pair.guest.holds).as("what the crashed one sent last").isTrue();
         assertThat(pair.unprotected).isNotDone();
+        assertThat(pair.moved).as("nobody has told that it goes on there").isNotDone();
+    }
+
+    @Test
+    void a_guest_that_was_killed_at_the_end_of_its_fence_has_not_failed() throws Exception {
+        pair.replicate();
+        pair.mayRun = false;
+        pair.guest.end = TestGuest.End.CRASH;
+        get(CompletableFuture.anyOf(pair.unprotected, pair.moved, pair.failed));
+        assertThat(pair.failed).isNotDone();
     }
 
     @Test

@@ -39,6 +39,7 @@ final class TestPair implements Replication.Owner, GuestHost, AutoCloseable {
     final CompletableFuture<TestStandby> made = new CompletableFuture<>();
     final CompletableFuture<String> unprotected = new CompletableFuture<>();
     final CompletableFuture<Void> moved = new CompletableFuture<>();
+    final CompletableFuture<Void> failed = new CompletableFuture<>();
     final Swarm first = swarm();
     final Swarm second = swarm();
     final Link link;
@@ -51,6 +52,8 @@ final class TestPair implements Replication.Owner, GuestHost, AutoCloseable {
     private volatile Fencing reached = fencing;
     /// Why the second node can have no such machine.
     volatile String refusal = "";
+
+    volatile boolean mayRun = true;
 
     TestPair(Path folder, long seed) throws Exception {
         second.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
@@ -104,6 +107,16 @@ final class TestPair implements Replication.Owner, GuestHost, AutoCloseable {
     @Override
     public void moved() {
         moved.complete(null);
+    }
+
+    @Override
+    public void failed() {
+        failed.complete(null);
+    }
+
+    @Override
+    public boolean mayRun() {
+        return mayRun;
     }
 
     /// Adds a node between the two.

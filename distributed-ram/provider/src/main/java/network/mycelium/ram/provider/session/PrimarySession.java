@@ -134,10 +134,13 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     ///
     /// @param hasFailed whether nobody meant that: then the backup goes on, as it does when this side has nothing
     synchronized void broken(String why, boolean hasFailed) {
-        if (hasFailed && !isOver && pair != null && pair.isTogether() && sending.committed() > 0) {
+        boolean hasCopy = !isOver && pair != null && pair.isTogether() && sending.committed() > 0;
+        // One that may not run was ended by its watchdog, and its copy has no right to go on either.
+        if (hasFailed && hasCopy && owner.mayRun()) {
             LOG.log(Level.WARNING, "{0} has failed here, and its copy is to go on: {1}", guest.name(), why);
             pair.couldNot();
-            end();
+            over();
+            owner.failed();
             return;
         }
         state = why;

@@ -107,12 +107,10 @@ public final class Endophyte implements Replication.Owner {
     }
 
     private synchronized void tell(String what) {
-        if (!what.equals(problem)) {
-            problem = what;
-            if (!what.isEmpty()) {
-                LOG.log(Level.WARNING, "{0}: {1}", name, what);
-            }
+        if (!what.equals(problem) && !what.isEmpty()) {
+            LOG.log(Level.WARNING, "{0}: {1}", name, what);
         }
+        problem = what;
     }
 
     private void renew() throws IOException {
@@ -346,6 +344,11 @@ public final class Endophyte implements Replication.Owner {
         end();
     }
 
+    @Override
+    public void failed() {
+        end();
+    }
+
     private void end() {
         Machine here = machine;
         synchronized (this) {
@@ -357,13 +360,11 @@ public final class Endophyte implements Replication.Owner {
     /// @param here null if it has crashed, and is removed already
     private void end(Machine here) {
         try {
-            if (here == null) {
-                ended();
-            } else {
+            if (here != null) {
                 here.container().stop();
             }
             right.release();
-        } catch (RuntimeFault | IOException e) {
+        } catch (RuntimeFault e) {
             // Its fence stays here, so that nobody starts another one; the watchdog goes on.
             LOG.log(Level.WARNING, "{0} does not end here: {1}", name, e.getMessage());
         }
