@@ -242,6 +242,23 @@ class EndophyteIT {
     }
 
     @Test
+    void a_machine_that_hangs_without_a_copy_starts_anew() throws Exception {
+        assumeTrue(ALL_FAULTS, SOAK);
+        Place place = awaitPlace();
+        network.nodes.get(place.other()).patiently("component", "load", "containers");
+        List<ProcessHandle> both = qemus();
+        signalQemu(place.holder(), "-STOP");
+        signalQemu(place.backup(), "-KILL");
+        await("end of the one that hangs")
+                .atMost(COPIED)
+                .until(() -> both.stream().noneMatch(ProcessHandle::isAlive));
+        awaitPlace();
+        try (Client client = new Client(place.other())) {
+            client.count(ROW);
+        }
+    }
+
+    @Test
     void an_operator_pauses_its_replication_and_has_it_go_on_at_its_copy() throws Exception {
         assumeTrue(ALL_FAULTS, SOAK);
         Place place = awaitPlace();
