@@ -91,7 +91,7 @@ final class RamNode implements AutoCloseable {
         this.offer = host.handle(Opening.PROTOCOL, this::handle);
     }
 
-    /// Slows guests so that are replicated from now on, whatever their links are like.
+    /// Guests whose replication begins from now on are slowed by this curve, whatever their links are like.
     void throttle(Throttle chosen) {
         throttle = Optional.of(chosen);
     }
