@@ -54,14 +54,6 @@ class HostilePeerIT {
         return InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) last});
     }
 
-    private static long used(String scope) throws IOException {
-        return rows(victim.node, "p2p", "limits").stream()
-                .filter(row -> row.getString("scope").equals(scope)
-                        && row.getString("resource").equals("connections"))
-                .mapToLong(row -> row.getLong("used"))
-                .sum();
-    }
-
     private static void awaitEnd(HostilePeer peer) throws Exception {
         CompletableFuture.runAsync(peer::awaitEnd).get(SOON.toSeconds(), TimeUnit.SECONDS);
     }
@@ -223,7 +215,7 @@ class HostilePeerIT {
                     assertThat(e).isNotInstanceOf(java.net.ConnectException.class);
                 }
             }
-            assertThat(used("system")).as("connections").isLessThan(256);
+            assertThat(victim.connections()).as("connections").isLessThan(256);
             String dialled = listens.addresses().getFirst().of(listens.id()).toString();
             victim.node.send("p2p", "connect", dialled).ok();
             for (HostilePeer peer : peers.subList(0, peers.size() / 2)) {

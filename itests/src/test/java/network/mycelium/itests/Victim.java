@@ -91,6 +91,15 @@ final class Victim implements AutoCloseable {
         honest.connect(address);
     }
 
+    /// The places that are taken among the connections that the node may have.
+    long connections() throws IOException {
+        return TestNetwork.rows(node, "p2p", "limits").stream()
+                .filter(row -> row.getString("scope").equals("system")
+                        && row.getString("resource").equals("connections"))
+                .mapToLong(row -> row.getLong("used"))
+                .sum();
+    }
+
     Service service() throws IOException {
         List<Duration> pings = new ArrayList<>();
         long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();

@@ -194,16 +194,19 @@ public final class ConnectionManager implements AutoCloseable {
 
     private void use(SwarmConnection connection) {
         connections.add(connection);
-        if (closed) {
-            connection.close();
-        }
-        connection.session().heartbeat(settings.handshake().toNanos());
-        tell(l -> l.connected(connection));
-        connection.admitted().complete(null);
-        keeper.added();
-        // It may have ended while others were told of it, who then learn that now.
-        if (!connection.told()) {
-            withdraw(connection);
+        try {
+            if (closed) {
+                connection.close();
+            }
+            connection.session().heartbeat(settings.handshake().toNanos());
+            tell(l -> l.connected(connection));
+            connection.admitted().complete(null);
+            keeper.added();
+        } finally {
+            // It may have ended while others were told of it, who then learn that now.
+            if (!connection.told()) {
+                withdraw(connection);
+            }
         }
     }
 
@@ -238,8 +241,8 @@ public final class ConnectionManager implements AutoCloseable {
     private static void tell(ConnectionListener listener, Consumer<ConnectionListener> event) {
         try {
             event.accept(listener);
-        } catch (RuntimeException | LinkageError e) {
-            // A bundle that is being replaced may lack classes; the connection must be counted and ended nevertheless.
+        } catch (RuntimeException | Error e) {
+            // A bundle may lack classes or stack. The others must be told nevertheless.
             LOG.log(Level.WARNING, "a listener for connections failed: " + listener, e);
         }
     }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.Stream;
@@ -158,5 +163,30 @@ class IdentifyTest {
 
     private static Set<String> told(TwoSwarms two) {
         return two.a.peer(two.b.id()).orElseThrow().protocols();
+    }
+
+    @Test
+    void a_connection_that_ends_while_it_is_identified_is_not_kept() throws Exception {
+        try (var two = new TwoSwarms()) {
+            var gone = new CopyOnWriteArrayList<WeakReference<Connection>>();
+            two.b.listen(new ConnectionListener() {
+                @Override
+                public void disconnected(Connection connection) {
+                    gone.add(new WeakReference<>(connection));
+                }
+            });
+            int peers = 20;
+            for (int i = 0; i < peers; i++) {
+                try (var peer = HostilePeer.noise(HostileFramesTest.address(two.b))) {
+                    await().pollInterval(Duration.ofMillis(1))
+                            .until(() -> two.b.connection(peer.id()).isPresent());
+                    peer.send(HostilePeer.open(1, Identify.PROTOCOL));
+                }
+            }
+            await().until(() -> {
+                System.gc();
+                return gone.size() == peers && gone.stream().allMatch(one -> one.refersTo(null));
+            });
+        }
     }
 }
