@@ -36,6 +36,7 @@
             <configuration>
               <includes>
                 <include>network/mycelium/identity/provider/HostileMember*</include>
+                <include>network/mycelium/identity/provider/HostilePresence.class</include>
                 <include>network/mycelium/identity/provider/Forger*</include>
                 <include>network/mycelium/identity/provider/Keys*</include>
                 <include>network/mycelium/identity/provider/TestNode.class</include>

@@ -79,6 +79,16 @@ public final class HostileMember implements AutoCloseable {
         node.swarm.connect(peer, List.of(address));
     }
 
+    /// Proves its membership to a node, and lies to it of who lives from then on.
+    public HostilePresence turnOn(Multiaddr victim) throws IOException {
+        return new HostilePresence(node, node.swarm.connect(victim).peer());
+    }
+
+    /// As an honest member.
+    public void restart() throws IOException {
+        node.restart();
+    }
+
     /// A second successor of a key that its owner has replaced.
     public void rotateAgain(PeerId member, Envelopes old, Envelopes next) {
         topic.publish(forger.rotation(member.toString(), 1, old, next, old, next));

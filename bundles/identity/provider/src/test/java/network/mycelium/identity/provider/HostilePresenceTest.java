@@ -9,19 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.swim.message.Alive;
-import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
 import network.mycelium.identity.core.swim.message.Place;
 import network.mycelium.identity.core.swim.message.Suspicion;
 import network.mycelium.identity.core.swim.message.Version;
-import network.mycelium.identity.provider.presence.SwimPresence;
-import network.mycelium.identity.provider.presence.SwimStreams;
 import network.mycelium.libp2p.Envelopes;
-import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,8 +27,7 @@ class HostilePresenceTest extends TestNodes {
     private TestNode founder;
     private TestNode victim;
     private TestNode hostile;
-    private Stream stream;
-    private long incarnation;
+    private HostilePresence liar;
 
     @BeforeEach
     void begin() throws Exception {
@@ -43,25 +35,7 @@ class HostilePresenceTest extends TestNodes {
         victim = joined(founder, "victim", Access.STANDARD);
         hostile = joined(founder, "hostile", Access.RESTRICTED);
         await().until(() -> founder.presence.present().size() == 3);
-        ((SwimPresence) hostile.presence).close();
-        stream = hostile.swarm.connection(founder.swarm.id()).orElseThrow().open(SwimStreams.PROTOCOL);
-    }
-
-    @AfterEach
-    void end() {
-        stream.close();
-    }
-
-    private void tell(Message message) throws Exception {
-        Delimited.write(stream, Codec.encode(message));
-    }
-
-    private Alive word(byte[] report) {
-        byte[] told = new ProtoWriter().bytes(2, report).toBytes();
-        byte[] hash = Alive.hash(told);
-        var version = new Version(Long.MAX_VALUE, ++incarnation);
-        byte[] signature = hostile.envelopes.seal(Alive.DOMAIN, TYPE, Alive.payload(version, hash));
-        return new Alive(Place.of(hostile.swarm.id()), version, hash, Optional.of(told), signature);
+        liar = new HostilePresence(hostile, founder.swarm.id());
     }
 
     private Optional<Presence.Present> seen(TestNode who) {
@@ -72,9 +46,9 @@ class HostilePresenceTest extends TestNodes {
 
     /// All that was told before is heard when this is.
     private void heard() throws Exception {
-        byte[] mark = {42, (byte) incarnation};
+        byte[] mark = {42};
         await().until(() -> {
-            tell(new Message.News(List.of(word(mark)), List.of()));
+            liar.tell(liar.word(mark));
             return seen(hostile)
                     .map(Presence.Present::report)
                     .filter(told -> told.length > 0 && told[0] == 42)
@@ -92,7 +66,7 @@ class HostilePresenceTest extends TestNodes {
             byte[] payload = Suspicion.payload(place, version);
             for (Envelopes by : List.of(hostile.envelopes, Keys.envelopes(5))) {
                 byte[] signature = by.seal(Suspicion.DOMAIN, TYPE, payload);
-                tell(new Message.News(
+                liar.tell(new Message.News(
                         List.of(), List.of(new Suspicion(place, version, Map.of(Place.of(by.self()), signature)))));
             }
         }
@@ -103,7 +77,7 @@ class HostilePresenceTest extends TestNodes {
 
     @Test
     void a_report_that_is_too_large_is_none_and_the_member_lives_all_the_same() throws Exception {
-        tell(new Message.News(List.of(word(new byte[Presence.MAX_REPORT + 1])), List.of()));
+        liar.tell(liar.word(new byte[Presence.MAX_REPORT + 1]));
         await().until(() ->
                 seen(hostile).filter(one -> one.report().length == 0).isPresent());
         heard();
@@ -111,12 +85,12 @@ class HostilePresenceTest extends TestNodes {
 
     @Test
     void a_flood_of_words_is_not_passed_on_and_old_ones_count_nothing() throws Exception {
-        Alive first = word(new byte[] {1});
-        tell(new Message.News(List.of(first), List.of()));
+        Alive first = liar.word(new byte[] {1});
+        liar.tell(first);
         heard();
-        tell(new Message.News(List.of(first), List.of()));
+        liar.tell(first);
         for (int i = 0; i < 2000; i++) {
-            tell(new Message.News(List.of(word(new byte[] {3})), List.of()));
+            liar.tell(liar.word(new byte[] {3}));
         }
         assertThat(seen(hostile).orElseThrow().report()[0]).isNotEqualTo((byte) 1);
         heard();

@@ -62,6 +62,12 @@ class KeyRotationTest extends TestNodes {
                 })
                 .isInstanceOf(IOException.class);
 
+        // Nor does a new ticket let it in.
+        Files.copy(temp.resolve("thief.key"), temp.resolve("guest.key"));
+        String ticket = founder.invite(1);
+        assertThatThrownBy(() -> node("guest").identity.join(ticket, "guest"))
+                .hasMessageContaining("was replaced or revoked");
+
         // Again, and whoever joins now learns of all of them.
         PeerId third = member.identity.rotateKey(List.of());
         member.restart();
