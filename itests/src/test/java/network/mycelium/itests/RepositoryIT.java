@@ -85,6 +85,29 @@ class RepositoryIT {
     }
 
     @Test
+    void an_archive_that_was_imported_outlives_its_file_and_the_cache() throws Exception {
+        Path home = temp.resolve("home");
+        Path key = temp.resolve("key");
+        Path archive = temp.resolve("archive");
+        String repository = temp.resolve("repository").toString();
+        try (var node = NodeProcess.start(home)) {
+            String id = keygen(node, key);
+            String jar = bundle("carried").write(temp.resolve("jars")).toString();
+            node.send("repo", "publish", repository, jar, "--key", key.toString())
+                    .ok();
+            node.send("repo", "export", repository, archive.toString(), "--key", id)
+                    .ok();
+            node.send("repo", "import", archive.toString(), "--key", id).ok();
+        }
+        for (Path gone : List.of(archive, Path.of(repository), home.resolve("cache"))) {
+            Files.move(gone, temp.resolve(gone.getFileName() + ".gone"));
+        }
+        try (var node = NodeProcess.start(home)) {
+            node.send("component", "load", "carried").ok();
+        }
+    }
+
+    @Test
     void the_largest_bundle_is_published_loaded_and_restored_in_a_heap_of_96_megabytes() throws Exception {
         Path home = temp.resolve("home");
         Path repository = temp.resolve("repository");

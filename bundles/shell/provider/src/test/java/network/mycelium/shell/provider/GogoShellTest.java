@@ -284,6 +284,14 @@ class GogoShellTest {
     }
 
     @Test
+    void a_command_that_names_an_access_which_is_none_takes_full_and_breaks_no_help() {
+        test.add(new Help(test.context));
+        test.foreign("odd", "lb", new Listing(), Map.of("mycelium.access", "everybody"));
+        assertThat(test.run(TestShell.OPERATOR, "help", "odd").out()).contains("lb");
+        assertThat(test.run(SSH_READER, "odd", "lb").err()).contains("odd:lb takes full");
+    }
+
+    @Test
     void access_is_checked_however_the_command_is_written() {
         for (String[] words : List.of(
                 new String[] {"test", "load"}, new String[] {"test:load"}, new String[] {"TEST:LOAD"}, new String[] {

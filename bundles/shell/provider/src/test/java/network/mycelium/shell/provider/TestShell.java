@@ -122,7 +122,12 @@ public final class TestShell {
 
     /// A command of another bundle: it says nothing of itself.
     public void foreign(String scope, String name, Object target) {
-        Dictionary<String, Object> properties = new Hashtable<>();
+        foreign(scope, name, target, Map.of());
+    }
+
+    /// The same with what its service says of it.
+    public void foreign(String scope, String name, Object target, Map<String, Object> says) {
+        Dictionary<String, Object> properties = new Hashtable<>(says);
         properties.put(CommandProcessor.COMMAND_SCOPE, scope);
         properties.put(CommandProcessor.COMMAND_FUNCTION, name);
         register(target, properties);
