@@ -7,7 +7,7 @@
   </parent>
   <artifactId>bnd-commands</artifactId>
   <name>Mycelium :: commands in manifests</name>
-  <description>Tells bnd which shell commands a component brings; a tool of the build, never part of a node.</description>
+  <description>Plugins of bnd: they list the shell commands of a component, and join its descriptions; a tool of the build, never part of a node.</description>
   <!-- It runs within Maven, which may run on an older Java. -->
   <properties><maven.compiler.release>17</maven.compiler.release></properties>
   <dependencies>

@@ -35,7 +35,7 @@ class ClientBaselineIT {
     private static final Path RECORDS = ForeignPeers.checkout().resolve("bnd/baseline/clients");
     private static final int KEPT_FOR = 2;
     private static final Pattern GROUP = Pattern.compile(
-            "(?s)provide interface=\"" + Pattern.quote(CommandLister.GROUP) + "\".*implementation class=\"([^\"]+)\"");
+            "(?s)provide interface=\"" + Pattern.quote(CommandLister.GROUP) + "\".*?implementation class=\"([^\"]+)\"");
 
     private static ClientApi offered;
 
@@ -77,7 +77,7 @@ class ClientBaselineIT {
                 if (entry.getName().matches("OSGI-INF/[^/]+\\.xml")) {
                     try (InputStream in = jar.getInputStream(entry)) {
                         Matcher group = GROUP.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-                        if (group.find()) {
+                        while (group.find()) {
                             groups.add(group.group(1));
                         }
                     }

@@ -1,3 +1,3 @@
-/// What bnd does for components beside its own. Begin with
-/// [CommandCapabilities][network.mycelium.bnd.CommandCapabilities].
+/// What bnd does for components beside its own: [CommandCapabilities][network.mycelium.bnd.CommandCapabilities] and
+/// [ComponentDescriptions][network.mycelium.bnd.ComponentDescriptions].
 package network.mycelium.bnd;

@@ -44,7 +44,8 @@ final class NodeLog {
     /// @param shell whether the terminal has the shell: then errors alone go there
     static void open(NodeHome home, boolean shell) {
         LogSettings wanted = read(home, shell);
-        if (wanted.equals(settings)) {
+        // The first comparison of records takes 20 ms, and a boot needs none.
+        if (settings != null && wanted.equals(settings)) {
             return;
         }
         settings = wanted;
