@@ -395,6 +395,37 @@
       </build>
     </profile>
     <profile>
+      <!-- The tests of what every node runs, without those of capabilities; itests/pom.xml names those on real nodes. -->
+      <id>core</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>network/mycelium/files/**/*Test.java</include>
+                <include>network/mycelium/launcher/**/*Test.java</include>
+                <include>network/mycelium/node/**/*Test.java</include>
+                <include>network/mycelium/repository/**/*Test.java</include>
+                <include>network/mycelium/component/**/*Test.java</include>
+                <include>network/mycelium/libp2p/**/*Test.java</include>
+                <include>network/mycelium/identity/**/*Test.java</include>
+                <include>network/mycelium/shell/**/*Test.java</include>
+                <include>network/mycelium/remote/**/*Test.java</include>
+                <include>network/mycelium/storage/**/MigrationsTest.java</include>
+              </includes>
+              <excludes>
+                <!-- A hundred nodes that fetch at once: a measurement that takes more than a minute. -->
+                <exclude>network/mycelium/repository/peers/blob/SwarmTest.java</exclude>
+                <!-- Instances are for containers and machines. -->
+                <exclude>**/*Instance*Test.java</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Where Maven itself runs on Java 25, which ./mycelium sees to. The formatter parses with the compiler of the
            Java that runs Maven, so it needs 25 there. -->
       <id>format</id>

@@ -163,6 +163,43 @@
   </build>
   <profiles>
     <profile><id>soak</id><properties><kills>200</kills><boots>10000</boots><damages>100000</damages><soak.seconds>300</soak.seconds><idle.nodes>20</idle.nodes><nodes>50</nodes><deployments>3600</deployments><chaos.minutes>5</chaos.minutes><databases>true</databases><migrations>9</migrations><machine.faults>true</machine.faults><mutations>10000</mutations><helia>true</helia></properties></profile>
+    <profile>
+      <!-- Attacks on the core, its crashes and damaged files, its shell and its manual. Many of them wait for a time limit. -->
+      <id>core</id>
+      <properties><it.forks>4</it.forks></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>Hostile*IT</include>
+                <include>ConnectionFaultsIT</include>
+                <include>CharterIT</include>
+                <include>KeyRotationIT</include>
+                <include>DirectedNetworkIT</include>
+                <include>DamagedHomeIT</include>
+                <include>PowerCutIT</include>
+                <include>FullDiskIT</include>
+                <include>CoreTrustIT</include>
+                <include>RejectedVersionIT</include>
+                <include>RepositoryIT</include>
+                <include>ComponentManagerIT</include>
+                <include>ShellIT</include>
+                <include>HealthIT</include>
+                <include>SettingsIT</include>
+                <include>CommandLineIT</include>
+                <include>JsonOutputIT</include>
+                <include>DocsIT</include>
+                <include>ArchiveIT</include>
+                <include>CoreArchiveIT</include>
+                <include>ApiBaselineIT</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile><id>peers</id><properties><peers>true</peers></properties></profile>
     <profile><id>packages</id><properties><packages>true</packages></properties></profile>
     <profile><id>any-seed</id><activation><property><name>!seed</name></property></activation><properties><seed/></properties></profile>
