@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// @param machine where it is run; empty if the page is about one alone
 /// @param exit that each command ends with
 record ConsoleBlock(String page, String heading, int line, String why, String machine, int exit, List<Step> steps) {
-    private static final Pattern RUN = Pattern.compile("run(?: on=(\\w+))?(?: exit=(\\d+))?");
+    private static final Pattern RUN = Pattern.compile("run(?: on=([\\w-]+))?(?: exit=(\\d+))?");
     private static final Pattern NOT_RUN = Pattern.compile("not run: (.+)");
 
     /// A command, and what is shown below it.

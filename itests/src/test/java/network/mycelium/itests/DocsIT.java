@@ -31,6 +31,11 @@ class DocsIT {
         followAll("docs/ipfs.md", "ipfs-bundle/README.md", "docs/spores.md", "docs/backup.md", "docs/dashboard.md");
     }
 
+    @Test
+    void so_do_operators_who_sign_together_and_lose_their_keys() throws Exception {
+        followAll("docs/keys.md");
+    }
+
     /// Each page on nodes of its own, all at once.
     private void followAll(String... names) throws Exception {
         List<Future<List<String>>> pages = new ArrayList<>();

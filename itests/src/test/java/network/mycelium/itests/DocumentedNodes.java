@@ -23,10 +23,12 @@ import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
 
 /// The nodes of somebody who follows a page: its commands are run by a shell as they stand there, with `mycelium` of
-/// the distribution, in a home folder and a `/tmp` of their own. So are the folders for backups and of a stick.
+/// the distribution, in a home folder and a `/tmp` of their own. So are the folders for backups, for codes and
+/// of a stick. A block that names a machine is for the node in `/tmp/MACHINE`.
 final class DocumentedNodes implements AutoCloseable {
     private static final Pattern UP = Pattern.compile("mycelium (?:--home (\\S+) )?up");
-    private static final Pattern OF_THE_MACHINE = Pattern.compile("(?<=[ >])/(var/backups|etc/mycelium|media/stick)");
+    private static final Pattern OF_THE_MACHINE =
+            Pattern.compile("(?<=[ >])/(var/backups|etc/mycelium|media/stick|safe|usb)");
 
     private final Path scratch;
     private final Path home;
@@ -57,7 +59,11 @@ final class DocumentedNodes implements AutoCloseable {
     ///
     /// @return what was not as it is shown
     List<String> run(ConsoleBlock block) throws Exception {
-        return reader.follow(block, this::run);
+        return reader.follow(block, (command, output) -> run(command, nodeOf(block.machine()), output));
+    }
+
+    private Path nodeOf(String name) {
+        return name.isEmpty() ? home.resolve(".mycelium/node") : scratch.resolve(name);
     }
 
     /// Runs commands that no page shows. Each is given until it succeeds.
@@ -65,23 +71,25 @@ final class DocumentedNodes implements AutoCloseable {
         for (String command : commands) {
             await().pollDelay(Duration.ZERO).atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
                 List<String> output = new ArrayList<>();
-                assertThat(run(command, output)).as("%s: %s", command, output).isZero();
+                assertThat(run(command, nodeOf(""), output))
+                        .as("%s: %s", command, output)
+                        .isZero();
             });
         }
     }
 
-    private int run(String written, List<String> output) throws Exception {
+    private int run(String written, Path node, List<String> output) throws Exception {
         String command = written.replace("./mycelium", "mycelium").replace("/tmp/", scratch + "/");
         command = OF_THE_MACHINE.matcher(command).replaceAll(Matcher.quoteReplacement(machine.toString()) + "$0");
         Matcher up = UP.matcher(command);
         if (up.matches()) {
-            nodes.add(NodeProcess.start(up.group(1) == null ? home.resolve(".mycelium/node") : Path.of(up.group(1))));
+            nodes.add(NodeProcess.start(up.group(1) == null ? node : Path.of(up.group(1))));
             return 0;
         }
-        return bash(command, output);
+        return bash(command, node, output);
     }
 
-    private int bash(String command, List<String> output) throws Exception {
+    private int bash(String command, Path node, List<String> output) throws Exception {
         Path out = Files.createTempFile(scratch, "out", "");
         var builder = new ProcessBuilder("bash", "-c", command)
                 .directory(scratch.toFile())
@@ -91,7 +99,7 @@ final class DocumentedNodes implements AutoCloseable {
         Map<String, String> environment = builder.environment();
         environment.put("PATH", scratch.resolve("bin") + ":" + environment.get("PATH"));
         environment.put("HOME", home.toString());
-        environment.put("MYCELIUM_HOME", home.resolve(".mycelium/node").toString());
+        environment.put("MYCELIUM_HOME", node.toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         String repository = System.getProperty("maven.repo.local");
         environment.put(

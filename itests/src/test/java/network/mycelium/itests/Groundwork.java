@@ -1,5 +1,7 @@
 package network.mycelium.itests;
 
+import static java.util.Map.entry;
+
 import java.util.List;
 import java.util.Map;
 
@@ -26,21 +28,41 @@ final class Groundwork {
             process=$(mycelium node status | awk '$1 == "process" { print $2 }')
             kill -KILL "$process" && tail -s 0.1 --pid "$process" -f /dev/null && rm -r ~/.mycelium/node""";
 
-    private static final Map<String, List<String>> BY_HEADING = Map.of(
-            "docs/ipfs.md#Files by their content",
-            List.of(UP, PATIENT, INIT, PHOTOS),
-            "ipfs-bundle/README.md#ipfs",
-            List.of(UP, PATIENT, PHOTOS, "mycelium component load ipfs"),
-            "docs/spores.md#Load it",
-            List.of(UP, PATIENT, INIT, "mkdir -p /var/backups"),
-            "docs/backup.md#Back up a node",
-            List.of(UP, INIT, PASSPHRASE),
-            "docs/backup.md#Restore a node",
-            List.of(LOSS),
-            "docs/dashboard.md#Open it",
-            List.of(UP, PATIENT, "mycelium node config network.mycelium.http port=0"));
+    private static final String CODES = """
+            mkdir -p /safe /usb && mycelium init --network-name first --recovery-file /safe/codes
+            grep -v '^#' /safe/codes | split -l 1 -a 1 --numeric-suffixes=1 - /safe/code""";
+
+    private static final Map<String, List<String>> BY_HEADING = Map.ofEntries(
+            entry("docs/keys.md#Add an operator", List.of(UP, CODES, join("bob"), join("carol"), join("dave"))),
+            entry("docs/keys.md#An operator's key is lost or stolen", List.of(stop("carol"))),
+            entry("docs/keys.md#Take an operator out", List.of("mycelium network charter | grep -E '^version +4$'")),
+            entry(
+                    "docs/keys.md#The only founder's key is lost",
+                    List.of(
+                            "mycelium --home /tmp/cabin init --network-name cabin --recovery-file /safe/cabin.codes",
+                            "mycelium --home /tmp/cabin invite | mycelium --home /tmp/porch join - --name porch",
+                            stop("cabin"))),
+            entry(
+                    "docs/keys.md#Speak when nobody is there to compare with",
+                    List.of(stop("porch"), stop("anew"), "mycelium --home /tmp/anew up")),
+            entry("docs/ipfs.md#Files by their content", List.of(UP, PATIENT, INIT, PHOTOS)),
+            entry("ipfs-bundle/README.md#ipfs", List.of(UP, PATIENT, PHOTOS, "mycelium component load ipfs")),
+            entry("docs/spores.md#Load it", List.of(UP, PATIENT, INIT, "mkdir -p /var/backups")),
+            entry("docs/backup.md#Back up a node", List.of(UP, INIT, PASSPHRASE)),
+            entry("docs/backup.md#Restore a node", List.of(LOSS)),
+            entry(
+                    "docs/dashboard.md#Open it",
+                    List.of(UP, PATIENT, "mycelium node config network.mycelium.http port=0")));
 
     private Groundwork() {}
+
+    private static String join(String name) {
+        return "mycelium invite | mycelium --home /tmp/%1$s join - --name %1$s".formatted(name);
+    }
+
+    private static String stop(String name) {
+        return "mycelium --home /tmp/%s node stop".formatted(name);
+    }
 
     static List<String> of(String page, String heading) {
         return BY_HEADING.getOrDefault(page + "#" + heading, List.of());
