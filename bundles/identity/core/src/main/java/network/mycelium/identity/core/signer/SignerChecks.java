@@ -130,6 +130,9 @@ public final class SignerChecks {
         if (!known && !statement.charterHash().equals(tip.hash())) {
             why.add("it is made under another charter than the one that holds");
         }
+        if (isBeforeOwnTime(statement, tip.content())) {
+            why.add("it was proposed before this key was an operator's, so the signature would not count: say it anew");
+        }
         long sequence = sequence(statement.register(), generation(statement));
         boolean holds = store.holding()
                 .holds(statement.register())
@@ -148,6 +151,14 @@ public final class SignerChecks {
             why.add("nothing is renewed by itself while there is a fork, or two keys for one member");
         }
         return why;
+    }
+
+    /// An operator's signature counts from the charter on that names it. A validator's is another matter.
+    private boolean isBeforeOwnTime(Statement statement, Charter present) {
+        return !present.rule(statement.register().kind()).quorum()
+                && present.operator(self)
+                        .filter(operator -> operator.since() > statement.charter())
+                        .isPresent();
     }
 
     private boolean quarrel(String member) {

@@ -211,6 +211,24 @@ class SignerTest {
         assertThat(checks(SignerMemory.empty()).statement(document(held))).isEmpty();
     }
 
+    @Test
+    void a_new_operator_does_not_sign_what_was_proposed_before_its_time() {
+        Key dora = Stubs.key("dora");
+        Statement earlier = world.directive("d", 1, 1);
+        world.say(earlier, ALICE);
+        world.amend(next -> next.add("dora", dora), ALICE, BOB, CAROL);
+
+        var checks = new SignerChecks(world.store, SignerMemory.empty(), dora);
+        assertThat(checks.statement(document(earlier)))
+                .singleElement()
+                .asString()
+                .contains("before this key was an operator's");
+        assertThat(checks.statement(document(world.directive("d", 1, 1)))).isEmpty();
+        assertThat(checks(SignerMemory.empty()).statement(document(earlier))).isEmpty();
+        world.say(earlier, dora);
+        assertThat(world.holds(earlier)).isFalse();
+    }
+
     private static Document<Statement> document(Statement statement) {
         return Document.statement(statement.toBytes());
     }
