@@ -194,12 +194,14 @@ public final class GogoShell implements Shell {
 
     /// One that is not there may come with a bundle that is still to start, or to be loaded.
     private Called find(List<String> words, PrintStream told) throws InterruptedException {
-        if (commands.find(words).isEmpty()) {
-            boot.awaitAll();
-            String[] name = Commands.name(words);
-            boot.awaitNeeds(name[0], name[1]);
-            onDemand.await(words, told);
+        Optional<Called> there = commands.find(words);
+        if (there.isPresent()) {
+            return there.get();
         }
+        boot.awaitAll();
+        String[] name = Commands.name(words);
+        boot.awaitNeeds(name[0], name[1]);
+        onDemand.await(words, told);
         return commands.get(words);
     }
 
