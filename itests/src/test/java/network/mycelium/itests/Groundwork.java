@@ -30,7 +30,7 @@ final class Groundwork {
 
     private static final String CODES = """
             mkdir -p /safe /usb && mycelium init --network-name first --recovery-file /safe/codes
-            grep -v '^#' /safe/codes | split -l 1 -a 1 --numeric-suffixes=1 - /safe/code""";
+            split -l 1 -a 1 --numeric-suffixes=1 /safe/codes /safe/code""";
 
     private static final Map<String, List<String>> BY_HEADING = Map.ofEntries(
             entry("docs/keys.md#Add an operator", List.of(UP, CODES, join("bob"), join("carol"), join("dave"))),
