@@ -1,8 +1,6 @@
 package network.mycelium.itests;
 
-import static network.mycelium.libp2p.hostile.HostilePeer.data;
 import static network.mycelium.libp2p.hostile.HostilePeer.frame;
-import static network.mycelium.libp2p.hostile.HostilePeer.join;
 import static network.mycelium.libp2p.provider.channel.Multistream.proposal;
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static network.mycelium.testkit.TestNetwork.rows;
@@ -18,10 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import network.mycelium.libp2p.ConnectionGate;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.hostile.HostilePeer;
-import network.mycelium.libp2p.provider.protocols.Identify;
 import network.mycelium.libp2p.provider.protocols.Ping;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import network.mycelium.testkit.TestBundle;
@@ -195,7 +191,9 @@ class ConnectionFaultsIT {
                 while (writer.isAlive() && writer.getState() == Thread.State.RUNNABLE) Thread.yield();
                 """.formatted(Ping.PROTOCOL, BACKLOG), "");
         try (var peer = HostilePeer.noise(victim.socket())) {
-            identify(peer);
+            // The node proposes without waiting for an answer what it knows a peer to offer.
+            peer.identify(
+                    new ProtoWriter().text(3, Ping.PROTOCOL).text(6, "hesitant").toBytes());
             await().atMost(SOON)
                     .until(() -> victim.node
                             .send("p2p", "peer", peer.id().toString())
@@ -204,33 +202,14 @@ class ConnectionFaultsIT {
             load("duplex");
             int last = 0;
             for (int i = 0; i < BACKLOG; i++) {
-                last = nextData(peer).stream();
+                last = peer.receiveData().stream();
             }
             peer.send(frame(HostilePeer.WINDOW_UPDATE, HostilePeer.ACK, last, 0));
 
-            HostilePeer.Frame first = nextData(peer);
+            HostilePeer.Frame first = peer.receiveData();
             assertThat(first.stream()).isGreaterThan(last);
             assertThat(first.data()).startsWith(proposal(Ping.PROTOCOL));
         }
         unload("duplex");
-    }
-
-    /// Tells the node that this peer offers ping, so that it proposes that without waiting for an answer.
-    private static void identify(HostilePeer peer) throws IOException {
-        int asked = nextData(peer).stream();
-        byte[] message =
-                new ProtoWriter().text(3, Ping.PROTOCOL).text(6, "hesitant").toBytes();
-        peer.send(
-                data(HostilePeer.ACK, asked, join(proposal(Identify.PROTOCOL), Delimited.frame(message))),
-                data(HostilePeer.FIN, asked, new byte[0]));
-    }
-
-    private static HostilePeer.Frame nextData(HostilePeer peer) throws IOException {
-        while (true) {
-            HostilePeer.Frame frame = peer.receive();
-            if (frame.data().length > 0) {
-                return frame;
-            }
-        }
     }
 }

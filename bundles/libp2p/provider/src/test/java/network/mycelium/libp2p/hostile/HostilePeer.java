@@ -14,10 +14,12 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.noise.NoiseIdentity;
 import network.mycelium.libp2p.core.tls.TlsIdentity;
+import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.provider.channel.Multistream;
 import network.mycelium.libp2p.provider.channel.NoiseWire;
 import network.mycelium.libp2p.provider.channel.SecureWire;
 import network.mycelium.libp2p.provider.channel.TlsWire;
+import network.mycelium.libp2p.provider.protocols.Identify;
 import network.mycelium.libp2p.provider.tcp.SocketWire;
 
 /// A peer that proves who it is as every peer does, and then writes whatever yamux frames it is told to. Nothing is
@@ -204,6 +206,24 @@ public final class HostilePeer implements AutoCloseable {
         byte[] bytes = new byte[type == DATA ? value : 0];
         wire.readFully(bytes, 0, bytes.length);
         return new Frame(type, flags, stream, value, bytes);
+    }
+
+    /// Waits for the next frame that has data; those before it are dropped.
+    public Frame receiveData() throws IOException {
+        while (true) {
+            Frame frame = receive();
+            if (frame.data().length > 0) {
+                return frame;
+            }
+        }
+    }
+
+    /// Waits for the node's question who this is, and answers it by that message of identify.
+    public void identify(byte[] message) throws IOException {
+        int asked = receiveData().stream();
+        send(
+                data(ACK, asked, join(Multistream.proposal(Identify.PROTOCOL), Delimited.frame(message))),
+                data(FIN, asked, new byte[0]));
     }
 
     /// What came on a stream after the answer to its proposal, until so many bytes are there. Frames of others are

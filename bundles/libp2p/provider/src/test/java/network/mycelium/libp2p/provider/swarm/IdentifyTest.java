@@ -49,10 +49,7 @@ class IdentifyTest {
 
     /// Answers the node's question who this is, and behaves from then on.
     static void answer(HostilePeer peer, byte[]... messages) throws IOException {
-        HostilePeer.Frame asked;
-        do {
-            asked = peer.receive();
-        } while (asked.data().length == 0);
+        HostilePeer.Frame asked = peer.receiveData();
         byte[] answer = Multistream.proposal(Identify.PROTOCOL);
         for (byte[] message : messages) {
             answer = HostilePeer.join(answer, Delimited.frame(message));

@@ -1,7 +1,5 @@
 package network.mycelium.libp2p.provider.swarm;
 
-import static network.mycelium.libp2p.hostile.HostilePeer.data;
-import static network.mycelium.libp2p.hostile.HostilePeer.join;
 import static network.mycelium.libp2p.provider.channel.Multistream.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,10 +13,8 @@ import java.util.concurrent.Semaphore;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.hostile.HostilePeer;
-import network.mycelium.libp2p.provider.protocols.Identify;
 import network.mycelium.libp2p.provider.protocols.Ping;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -89,17 +85,11 @@ class LazyStreamTest {
 
     /// Tells the node that this peer offers the ping protocol.
     private static void tell(HostilePeer peer, NodeKey key) throws IOException {
-        HostilePeer.Frame asked;
-        do {
-            asked = peer.receive();
-        } while (asked.data().length == 0);
         byte[] message = new ProtoWriter()
                 .bytes(1, key.publicKey().message())
                 .text(3, Ping.PROTOCOL)
                 .toBytes();
-        peer.send(
-                data(HostilePeer.ACK, asked.stream(), join(proposal(Identify.PROTOCOL), Delimited.frame(message))),
-                data(HostilePeer.FIN, asked.stream(), new byte[0]));
+        peer.identify(message);
     }
 
     /// The first bytes of the stream that the node opened with that one.
