@@ -131,7 +131,8 @@ public final class SignerChecks {
             why.add("it is made under another charter than the one that holds");
         }
         if (isBeforeOwnTime(statement, tip.content())) {
-            why.add("it was proposed before this key was an operator's, so the signature would not count: say it anew");
+            why.add("it was proposed before this key was an operator's, so the signature would not count:"
+                    + " give the command that proposed it again, and have that approved");
         }
         long sequence = sequence(statement.register(), generation(statement));
         boolean holds = store.holding()
