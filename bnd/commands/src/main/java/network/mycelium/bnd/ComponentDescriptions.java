@@ -15,7 +15,7 @@ import java.util.Set;
 /// them (OSGi Compendium 112.4.2).
 ///
 /// For each document that a manifest names, the runtime searches the whole bundle and makes a new XML parser. That
-/// takes longer than parsing it, and the core has more than eighty components.
+/// takes as long as parsing it, and the core has more than eighty components.
 public final class ComponentDescriptions implements AnalyzerPlugin {
     static final String DOCUMENT = "OSGI-INF/components.xml";
     private static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";

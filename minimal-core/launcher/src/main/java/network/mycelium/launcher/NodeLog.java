@@ -44,7 +44,7 @@ final class NodeLog {
     /// @param shell whether the terminal has the shell: then errors alone go there
     static void open(NodeHome home, boolean shell) {
         LogSettings wanted = read(home, shell);
-        // The first comparison of records takes 20 ms, and a boot needs none.
+        // The first comparison of records is slow, for it has classes made; a boot needs none here.
         if (settings != null && wanted.equals(settings)) {
             return;
         }
