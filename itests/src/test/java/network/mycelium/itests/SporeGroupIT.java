@@ -72,10 +72,25 @@ class SporeGroupIT {
                         .contains(value));
     }
 
+    /// Has these nodes fetch a component's bundle. The network keeps that for the death of a third of its nodes, and
+    /// the two that die here may be just its two keepers.
+    private static void spread(List<NodeProcess> nodes, String component) {
+        for (NodeProcess node : nodes) {
+            node.patiently("component", "load", component);
+            node.patiently("component", "unload", component);
+        }
+    }
+
     private static NodeProcess awaitRunner(List<NodeProcess> all, String component) {
-        return await().atMost(SOON.multipliedBy(2))
-                .until(() -> running(all, component), running -> running.size() == 1)
-                .getFirst();
+        List<NodeProcess> runners = new ArrayList<>();
+        await().atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
+            runners.clear();
+            runners.addAll(running(all, component));
+            assertThat(runners)
+                    .as(all.getFirst().send("network", "status").out())
+                    .hasSize(1);
+        });
+        return runners.getFirst();
     }
 
     private static List<NodeProcess> running(List<NodeProcess> all, String component) throws Exception {
@@ -106,6 +121,7 @@ class SporeGroupIT {
             System.out.printf("five members after %.1f s%n", (System.nanoTime() - begin) / 1e9);
             awaitValue(all.getLast(), "alone");
             network.publish(founder, TestNetwork.weather("1.0.0"));
+            spread(all.subList(1, 3), "weather");
             direct(founder, "weather", "--once");
             NodeProcess runner = awaitRunner(all, "weather");
 
