@@ -10,7 +10,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
@@ -61,6 +63,17 @@ class FullDiskIT {
                 })
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(FULL);
+    }
+
+    private static void removeFrameworkStorage(Path home) throws IOException {
+        Path work = home.resolve("work");
+        try (Stream<Path> all = Files.walk(work)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                if (work.relativize(path).toString().startsWith("framework")) {
+                    Files.delete(path);
+                }
+            }
+        }
     }
 
     private static void assertRefused(NodeProcess node, String... words) throws IOException {
@@ -151,6 +164,8 @@ class FullDiskIT {
             // As a power cut.
             node.kill();
         }
+        // As a crash while a start makes room: the next one cannot count on the place of the framework's storage.
+        removeFrameworkStorage(home);
         // Not a byte is left of what the node that died gave back.
         fill();
         try (var node = NodeProcess.start(home)) {

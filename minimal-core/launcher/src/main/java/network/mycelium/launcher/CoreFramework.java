@@ -115,6 +115,7 @@ final class CoreFramework {
             framework.init();
             LogComponents.offer(framework);
             core.install(framework.getBundleContext());
+            storage.keepReserve();
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
                             () -> {
