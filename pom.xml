@@ -99,7 +99,8 @@
     <surefire.version>3.5.6</surefire.version>
     <!-- Where tests have their files: ./mycelium test names a folder in memory. -->
     <tests.tmp>${java.io.tmpdir}</tests.tmp>
-    <argLine>-Djava.io.tmpdir=${tests.tmp}</argLine>
+    <tests.jvm/>
+    <argLine>-Djava.io.tmpdir=${tests.tmp} ${tests.jvm}</argLine>
     <!-- Found by the toolchain where Maven runs on an older Java. -->
     <java.executable>java</java.executable>
   </properties>
@@ -397,6 +398,8 @@
     <profile>
       <!-- The tests of what every node runs, without those of capabilities; itests/pom.xml names those on real nodes. -->
       <id>core</id>
+      <!-- Most of these JVMs end before the optimizing compiler has paid for itself. Nodes run as they always do. -->
+      <properties><tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm></properties>
       <build>
         <plugins>
           <plugin>

@@ -129,7 +129,7 @@
           <forkCount>${it.forks}</forkCount>
           <!-- A framework leaves its URL handlers in its process; the next class may want others. -->
           <reuseForks>false</reuseForks>
-          <argLine>-Djava.io.tmpdir=${tests.tmp} -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <argLine>-Djava.io.tmpdir=${tests.tmp} ${tests.jvm} -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <!-- Nodes' logs are kept when a test fails. -->
           <properties><configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters></properties>
           <!-- What a node does in little memory is what is tested; the default grows with the machine. -->
