@@ -1,5 +1,6 @@
 package network.mycelium.shell.provider;
 
+import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.shell.CommandLine;
@@ -94,7 +96,7 @@ final class Console {
                 }
             } catch (UserInterruptException e) {
                 // Ctrl-C drops the line only.
-            } catch (EndOfFileException | UncheckedIOException e) {
+            } catch (EndOfFileException | UncheckedIOException | IOError e) {
                 return;
             }
         }
@@ -141,10 +143,15 @@ final class Console {
     }
 
     private Call begin(String line, ConsoleInput input) {
+        // Before the command begins: it may show something, and get Ctrl-C for it, sooner than this thread goes on.
+        var begun = new CompletableFuture<Call>();
+        terminal.handle(Signal.INT, signal -> {
+            var _ = begun.thenAccept(call -> call.cancel("Ctrl-C"));
+        });
         Call call = user.access() != Access.FULL || isCall(line)
                 ? shell.begin(CommandLine.words(line), input, terminal.output(), terminal.output(), user)
                 : shell.beginLine(scoped(line), session, terminal, user);
-        terminal.handle(Signal.INT, signal -> call.cancel("Ctrl-C"));
+        begun.complete(call);
         running = call;
         if (gone) {
             hangUp();
