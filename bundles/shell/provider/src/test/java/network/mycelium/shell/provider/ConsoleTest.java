@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.LoadableCommands.Loadable;
@@ -22,6 +26,8 @@ import network.mycelium.shell.provider.terminal.CommandCompleter;
 import org.jline.reader.Candidate;
 import org.jline.reader.Parser;
 import org.jline.reader.impl.DefaultParser;
+import org.jline.terminal.Terminal.Signal;
+import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,6 +109,49 @@ class ConsoleTest {
         new CommandCompleter(test.shell.commands(), test.groups, user)
                 .complete(null, parser.parse(line, line.length(), Parser.ParseContext.COMPLETE), all);
         return all.stream().map(Candidate::value).toList();
+    }
+
+    @Test
+    void ctrl_c_ends_a_command_that_gets_it_as_soon_as_it_has_begun() throws Exception {
+        var pressed = new CountDownLatch(1);
+        var out = new ByteArrayOutputStream();
+        var typed = new PipedOutputStream();
+        try (var terminal = new LateTerminal(new PipedInputStream(typed), out, pressed)) {
+            new TestGroup(
+                            "slow",
+                            (name, a, printed) -> {
+                                terminal.raise(Signal.INT);
+                                pressed.countDown();
+                                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+                            },
+                            List.of(Command.of("wait", "", "", 0, 0)))
+                    .register(test);
+            typed.write("slow wait\nexit\n".getBytes(StandardCharsets.UTF_8));
+            test.shell.interact(terminal, OWNER, _ -> {});
+        }
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("Cancelled.");
+    }
+
+    /// As on a busy machine: a command that has begun comes to Ctrl-C before a handler is set.
+    private static final class LateTerminal extends ExternalTerminal {
+        private final CountDownLatch pressed;
+
+        LateTerminal(InputStream in, OutputStream out, CountDownLatch pressed) throws IOException {
+            super("late", "xterm", in, out, StandardCharsets.UTF_8);
+            this.pressed = pressed;
+        }
+
+        @Override
+        public SignalHandler handle(Signal signal, SignalHandler handler) {
+            try {
+                if (signal == Signal.INT) {
+                    var _ = pressed.await(200, TimeUnit.MILLISECONDS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            return super.handle(signal, handler);
+        }
     }
 
     /// What is shown after these keys and the end of the input.
