@@ -80,12 +80,18 @@ record SealedContent(Readers readers, byte[] content, List<Box> boxes) {
     /// @throws IllegalArgumentException if it is none
     static SealedContent parse(byte[] body) {
         var in = new ProtoReader(body);
-        var readers = new Readers(Access.RESTRICTED, List.of(), Map.of());
+        Readers readers = null;
         byte[] content = {};
         List<Box> boxes = new ArrayList<>();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
-                case 1 -> readers = readers(in.message());
+                case 1 -> {
+                    // Other readers of Protobuf would merge the two, and so let others read it.
+                    if (readers != null) {
+                        throw new IllegalArgumentException("it says twice who may read it");
+                    }
+                    readers = readers(in.message());
+                }
                 case 2 -> content = in.bytes();
                 case 3 -> boxes.add(Box.read(in.message()));
                 default -> {}
@@ -94,7 +100,8 @@ record SealedContent(Readers readers, byte[] content, List<Box> boxes) {
         if (boxes.size() > MAX_BOXES) {
             throw new IllegalArgumentException("it is sealed for more than %d readers".formatted(MAX_BOXES));
         }
-        return new SealedContent(readers, content, boxes);
+        return new SealedContent(
+                readers == null ? new Readers(Access.RESTRICTED, List.of(), Map.of()) : readers, content, boxes);
     }
 
     private static ProtoWriter write(Readers readers) {

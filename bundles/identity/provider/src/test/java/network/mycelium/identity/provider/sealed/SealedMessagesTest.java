@@ -3,6 +3,7 @@ package network.mycelium.identity.provider.sealed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,19 @@ class SealedMessagesTest {
                 r -> new RandomMessages(r).where("Readers.labels", x -> null).next(SCHEMA.message("Readers")));
         Comparisons.check(
                 SCHEMA.message("SealedContent"), messages, random, SealedContent::parse, SealedContent::toBytes);
+    }
+
+    @Test
+    void a_content_that_says_twice_who_may_read_it_is_refused() {
+        byte[] once =
+                new SealedContent(new Readers(Access.FULL, List.of(), Map.of()), new byte[1], List.of()).toBytes();
+        byte[] twice = ByteBuffer.allocate(once.length + 2)
+                .put(once)
+                .put(new byte[] {0x0a, 0})
+                .array();
+
+        assertThat(SealedContent.parse(once).readers().least()).isEqualTo(Access.FULL);
+        assertThatThrownBy(() -> SealedContent.parse(twice)).hasMessage("it says twice who may read it");
     }
 
     @Test
