@@ -23,6 +23,9 @@ final class OutputShape {
         VARIES.put(Pattern.compile("\\s+"), " ");
     }
 
+    /// How far a command is that has taken more than a second.
+    private static final Pattern PROGRESS = Pattern.compile(" {2}(\\d+ (files|blocks), )?[\\d.]+ ([KMG]i)?B");
+
     private OutputShape() {}
 
     static boolean fits(List<String> expected, List<String> actual) {
@@ -32,6 +35,9 @@ final class OutputShape {
     private static List<String> masked(List<String> lines) {
         List<String> masked = new ArrayList<>();
         for (String line : lines) {
+            if (PROGRESS.matcher(line).matches()) {
+                continue;
+            }
             String text = line;
             for (Map.Entry<Pattern, String> one : VARIES.entrySet()) {
                 text = one.getKey().matcher(text).replaceAll(one.getValue());
