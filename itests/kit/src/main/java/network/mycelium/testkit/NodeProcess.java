@@ -1,6 +1,7 @@
 package network.mycelium.testkit;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,6 +97,29 @@ public final class NodeProcess implements AutoCloseable {
             return String.join("\n", lines.subList(Math.max(0, lines.size() - 60), lines.size()));
         } catch (IOException e) {
             return "no log: " + e;
+        }
+    }
+
+    /// Writes where all threads are, also the virtual ones, to `log/threads.log`, which [NodeLogs] keeps.
+    ///
+    /// @return what came of it, for the message of a failure
+    String dumpThreads() {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        String file = home.resolve("log/threads.log").toAbsolutePath().toString();
+        try {
+            Process dump = new ProcessBuilder(jcmd, Long.toString(pid()), "Thread.dump_to_file", "-overwrite", file)
+                    .redirectErrorStream(true)
+                    .start();
+            if (!dump.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                dump.destroyForcibly();
+                return "It does not tell its threads.";
+            }
+            return new String(dump.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return "Its threads are not known: " + e;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "Its threads are not known: interrupted.";
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.json.JSONArray;
 import org.json.JSONObject;
 
@@ -70,9 +71,13 @@ public final class TestNetwork implements AutoCloseable {
     public NodeProcess add(NodeProcess node) {
         nodes.add(node);
         // The commands come when the node is on the network.
-        await().atMost(SOON)
-                .ignoreExceptions()
-                .until(() -> node.send("network", "members").exit() == 0);
+        try {
+            await().atMost(SOON)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> node.send("network", "members").ok());
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("%s is not on the network. %s".formatted(node.home, node.dumpThreads()), e);
+        }
         return node;
     }
 
