@@ -54,7 +54,7 @@ class HttpSettingsIT {
     }
 
     private static String threads(NodeProcess node) throws Exception {
-        return JvmContent.jcmd(node, "Thread.print");
+        return node.jcmd("Thread.print");
     }
 
     @Test

@@ -100,21 +100,30 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
+    /// What the JDK's tool answers to one of its commands.
+    ///
+    /// @throws IOException with what it printed, if it fails
+    public String jcmd(String command) throws IOException, InterruptedException {
+        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        // It gives up after ten seconds otherwise, and the node may stand still for as long.
+        String patience = "-J-Dsun.tools.attach.attachTimeout=" + TestNetwork.SOON.toMillis();
+        Process tool = new ProcessBuilder(jcmd.toString(), patience, Long.toString(pid()), command)
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (tool.waitFor() != 0) {
+            throw new IOException(output);
+        }
+        return output;
+    }
+
     /// Writes where all threads are, also the virtual ones, to `log/threads.log`, which [NodeLogs] keeps.
     ///
     /// @return what came of it, for the message of a failure
     String dumpThreads() {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String file = home.resolve("log/threads.log").toAbsolutePath().toString();
         try {
-            Process dump = new ProcessBuilder(jcmd, Long.toString(pid()), "Thread.dump_to_file", "-overwrite", file)
-                    .redirectErrorStream(true)
-                    .start();
-            if (!dump.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                dump.destroyForcibly();
-                return "It does not tell its threads.";
-            }
-            return new String(dump.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return jcmd("Thread.dump_to_file -overwrite "
+                    + home.resolve("log/threads.log").toAbsolutePath());
         } catch (IOException e) {
             return "Its threads are not known: " + e;
         } catch (InterruptedException e) {
