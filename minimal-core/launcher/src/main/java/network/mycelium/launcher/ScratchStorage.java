@@ -59,7 +59,12 @@ final class ScratchStorage {
         try {
             Files.deleteIfExists(reserve);
         } catch (IOException e) {
-            NodeLog.launcher().log(Level.WARNING, "the reserve gives no room: {0}", NodeHome.describe(e));
+            NodeLog.launcher()
+                    .log(
+                            Level.WARNING,
+                            "the disk is nearly full, and the reserve cannot be removed: {0}. Remove {1}, or make other room",
+                            NodeHome.describe(e),
+                            reserve);
         }
         removeOlder();
     }
@@ -75,7 +80,11 @@ final class ScratchStorage {
             Files.write(reserve, new byte[more], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             NodeLog.launcher()
-                    .log(Level.WARNING, "no room is kept for a start on a full disk: {0}", NodeHome.describe(e));
+                    .log(
+                            Level.WARNING,
+                            "no room is kept for a start on a full disk: {0}. See that this user can write the file {1}",
+                            NodeHome.describe(e),
+                            reserve);
         }
     }
 
