@@ -1,5 +1,7 @@
 package network.mycelium.itests;
 
+import static network.mycelium.identity.provider.HostilePresence.news;
+import static network.mycelium.identity.provider.HostilePresence.want;
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static network.mycelium.testkit.TestNetwork.rows;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +14,7 @@ import java.util.List;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.swim.message.Alive;
+import network.mycelium.identity.core.swim.message.Version;
 import network.mycelium.identity.provider.HostileMember;
 import network.mycelium.identity.provider.HostilePresence;
 import network.mycelium.libp2p.Multiaddr;
@@ -74,17 +77,6 @@ class HostilePresenceIT {
                 .anyMatch(row -> row.getString("peer").equals(member.toString()) && row.getBoolean("alive"));
     }
 
-    /// Waits until the founder has dealt with all that it was told: it gives back a word that came after that.
-    private void heard(HostilePresence presence) {
-        Alive mark = presence.word(new byte[] {1});
-        await().atMost(SOON).until(() -> {
-            presence.tell(mark);
-            presence.ask(hostile.id());
-            return presence.recorded(hostile.id()).stream()
-                    .anyMatch(word -> word.version().equals(mark.version()));
-        });
-    }
-
     @Test
     void the_recorded_word_of_a_killed_member_revives_it_neither_now_nor_after_a_restart() throws Exception {
         PeerId mortal = PeerId.parse(TestNetwork.peer(honest));
@@ -93,7 +85,7 @@ class HostilePresenceIT {
         Alive word = await().atMost(SOON)
                 .until(
                         () -> {
-                            presence.ask(mortal);
+                            presence.tell(want(mortal));
                             return presence.recorded(mortal).stream()
                                     .filter(one -> one.report().isPresent())
                                     .toList();
@@ -118,10 +110,7 @@ class HostilePresenceIT {
         founder = network.node("founder");
         hostile.restart();
         HostilePresence again = turn(hostile);
-        again.tell(word);
-        heard(again);
-        again.ask(mortal);
-        heard(again);
+        again.tellUntilHeard(news(word), want(mortal));
         assertThat(again.recorded(mortal)).isEmpty();
         assertThat(isAlive(mortal)).isFalse();
     }
@@ -131,19 +120,20 @@ class HostilePresenceIT {
         try (HostileMember witness = join("witness")) {
             HostilePresence watching = turn(witness);
             await().atMost(SOON).until(() -> {
-                watching.ask(hostile.id());
+                watching.tell(want(hostile.id()));
                 return !watching.recorded(hostile.id()).isEmpty();
             });
             HostilePresence flooding = turn(hostile);
+            Version calm = flooding.word(new byte[0]).version();
             long before = Attacked.rss(founder);
             long begin = System.nanoTime();
             for (int i = 0; i < FLOOD; i++) {
                 flooding.tell(flooding.word(TestBundle.noise(Presence.MAX_REPORT, i)));
             }
-            heard(flooding);
+            flooding.tellUntilHeard();
             long passed = watching.recorded(hostile.id()).stream()
                     .map(Alive::version)
-                    .filter(version -> version.run() == Long.MAX_VALUE)
+                    .filter(version -> version.compareTo(calm) > 0)
                     .distinct()
                     .count();
             double seconds = (System.nanoTime() - begin) / 1e9;

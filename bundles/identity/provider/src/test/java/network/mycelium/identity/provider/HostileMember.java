@@ -81,7 +81,9 @@ public final class HostileMember implements AutoCloseable {
 
     /// Proves its membership to a node, and lies to it of who lives from then on.
     public HostilePresence turnOn(Multiaddr victim) throws IOException {
-        return new HostilePresence(node, node.swarm.connect(victim).peer());
+        var presence = new HostilePresence(node, node.swarm.connect(victim).peer());
+        presence.tellUntilHeard();
+        return presence;
     }
 
     /// As an honest member.

@@ -1,6 +1,7 @@
 package network.mycelium.identity.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
@@ -9,11 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.swim.message.Alive;
+import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
 import network.mycelium.identity.core.swim.message.Place;
 import network.mycelium.identity.core.swim.message.Suspicion;
 import network.mycelium.identity.core.swim.message.Version;
+import network.mycelium.identity.provider.presence.SwimStreams;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.node.command.Access;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +41,7 @@ class HostilePresenceTest extends TestNodes {
         hostile = joined(founder, "hostile", Access.RESTRICTED);
         await().until(() -> founder.presence.present().size() == 3);
         liar = new HostilePresence(hostile, founder.swarm.id());
+        liar.tellUntilHeard();
     }
 
     private Optional<Presence.Present> seen(TestNode who) {
@@ -44,21 +50,19 @@ class HostilePresenceTest extends TestNodes {
                 .findFirst();
     }
 
-    /// All that was told before is heard when this is.
-    private void heard() throws Exception {
-        byte[] mark = {42};
-        await().until(() -> {
-            liar.tell(liar.word(mark));
-            return seen(hostile)
-                    .map(Presence.Present::report)
-                    .filter(told -> told.length > 0 && told[0] == 42)
-                    .isPresent();
-        });
+    @Test
+    void of_two_streams_of_a_member_the_earlier_is_reset_and_a_third_is_heard() throws Exception {
+        try (Stream late = hostile.swarm.open(founder.swarm.id(), SwimStreams.PROTOCOL)) {
+            Delimited.write(late, Codec.encode(HostilePresence.want(victim.swarm.id())));
+            await().untilAsserted(() ->
+                    assertThatIOException().isThrownBy(() -> liar.tell(HostilePresence.want(victim.swarm.id()))));
+            liar.tellUntilHeard();
+            assertThatIOException().isThrownBy(() -> late.input().read());
+        }
     }
 
     @Test
     void the_death_of_another_is_neither_forged_nor_said_alone() throws Exception {
-        heard();
         long place = Place.of(victim.swarm.id());
         long run = Long.parseLong(Files.readString(victim.folder.resolve("runs")));
         for (int i = 1; i <= 20; i++) {
@@ -70,7 +74,7 @@ class HostilePresenceTest extends TestNodes {
                         List.of(), List.of(new Suspicion(place, version, Map.of(Place.of(by.self()), signature)))));
             }
         }
-        heard();
+        liar.tellUntilHeard();
         assertThat(seen(victim)).isPresent();
         assertThat(founder.presence.state(victim.swarm.id())).isEqualTo(Presence.State.ALIVE);
     }
@@ -80,20 +84,20 @@ class HostilePresenceTest extends TestNodes {
         liar.tell(liar.word(new byte[Presence.MAX_REPORT + 1]));
         await().until(() ->
                 seen(hostile).filter(one -> one.report().length == 0).isPresent());
-        heard();
+        liar.tellUntilHeard();
     }
 
     @Test
     void a_flood_of_words_is_not_passed_on_and_old_ones_count_nothing() throws Exception {
-        Alive first = liar.word(new byte[] {1});
+        Alive first = liar.word(new byte[] {2});
         liar.tell(first);
-        heard();
+        liar.tellUntilHeard();
         liar.tell(first);
         for (int i = 0; i < 2000; i++) {
             liar.tell(liar.word(new byte[] {3}));
         }
-        assertThat(seen(hostile).orElseThrow().report()[0]).isNotEqualTo((byte) 1);
-        heard();
+        assertThat(seen(hostile).orElseThrow().report()[0]).isNotEqualTo((byte) 2);
+        liar.tellUntilHeard();
         assertThat(founder.presence.state(victim.swarm.id())).isEqualTo(Presence.State.ALIVE);
     }
 }
