@@ -81,7 +81,8 @@ class FrameWriterTest {
         wire.free.countDown();
         first.join();
         write(streams[3]);
-        assertThat(wire.written).hasValue(4 * (DATA + Frame.HEADER));
+        // After a write that waited, another thread makes the next ones.
+        await().untilAsserted(() -> assertThat(wire.written).hasValue(4 * (DATA + Frame.HEADER)));
     }
 
     /// A socket that takes its time, and remembers who waited for it.
