@@ -32,6 +32,9 @@ class SimulatedRolloutTest {
             network.disturb(120);
             network.mend();
             network.seconds(60);
+            // Who had not had its turn has had it now, and died of it.
+            network.mend();
+            network.seconds(30);
             assertThat(network.tried).as(replay + network).hasSizeLessThanOrEqualTo(canaries);
             assertThat(network.nodes).as(replay + network).allMatch(node -> node.version.equals(SimulatedNetwork.OLD));
         });
