@@ -80,12 +80,13 @@ public final class Mdns {
     @Activate
     void activate() throws SocketException {
         for (NetworkInterface network : NetworkInterface.networkInterfaces().toList()) {
-            if (wanted(network)) {
-                try {
+            // It may be gone since it was listed.
+            try {
+                if (wanted(network)) {
                     sockets.add(new MdnsSocket(network, port));
-                } catch (IOException e) {
-                    LOG.log(Level.WARNING, "no multicast on {0}: {1}", network.getName(), e.getMessage());
                 }
+            } catch (IOException e) {
+                LOG.log(Level.WARNING, "no multicast on {0}: {1}", network.getName(), e.getMessage());
             }
         }
         if (sockets.isEmpty()) {

@@ -1,5 +1,7 @@
 package network.mycelium.libp2p.provider.addresses;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -11,10 +13,21 @@ import network.mycelium.libp2p.Multiaddr.Protocol;
 
 /// What "all interfaces" means on this machine now.
 final class Interfaces {
+    private static final Logger LOG = System.getLogger(Interfaces.class.getName());
+
+    /// Asks the machine about an interface, which may be gone since it was listed: those of containers come and go.
+    interface Probe {
+        boolean isUp(NetworkInterface network) throws SocketException;
+    }
+
     private Interfaces() {}
 
     /// The addresses that an address such as `/ip4/0.0.0.0/tcp/4001` stands for; others stand for themselves.
     static List<Multiaddr> expand(Multiaddr address) {
+        return expand(address, NetworkInterface::isUp);
+    }
+
+    static List<Multiaddr> expand(Multiaddr address, Probe probe) {
         String ip = address.parts().getFirst().value();
         if (!ip.equals("0.0.0.0") && !ip.equals("::")) {
             return List.of(address);
@@ -24,7 +37,7 @@ final class Interfaces {
         List<Multiaddr> expanded = new ArrayList<>();
         try {
             for (NetworkInterface network : NetworkInterface.networkInterfaces().toList()) {
-                if (!network.isUp()) {
+                if (!isUp(network, probe)) {
                     continue;
                 }
                 for (InetAddress found : network.inetAddresses().toList()) {
@@ -35,9 +48,17 @@ final class Interfaces {
                 }
             }
         } catch (SocketException e) {
-            System.getLogger(Interfaces.class.getName())
-                    .log(System.Logger.Level.WARNING, "the network interfaces cannot be listed", e);
+            LOG.log(Level.WARNING, "the network interfaces cannot be listed", e);
         }
         return expanded;
+    }
+
+    private static boolean isUp(NetworkInterface network, Probe probe) {
+        try {
+            return probe.isUp(network);
+        } catch (SocketException e) {
+            LOG.log(Level.DEBUG, "the interface {0} is left out: {1}", network.getName(), e.getMessage());
+            return false;
+        }
     }
 }
