@@ -32,6 +32,9 @@ class SimulatedRolloutTest {
             network.disturb(120);
             network.mend();
             network.seconds(60);
+            assertThat(network.nodes)
+                    .as(replay + network)
+                    .allMatch(node -> !node.alive || node.version.equals(SimulatedNetwork.OLD));
             // Who had not had its turn has had it now, and died of it.
             network.mend();
             network.seconds(30);

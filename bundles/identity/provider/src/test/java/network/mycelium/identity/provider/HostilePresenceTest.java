@@ -41,7 +41,7 @@ class HostilePresenceTest extends TestNodes {
         hostile = joined(founder, "hostile", Access.RESTRICTED);
         await().until(() -> founder.presence.present().size() == 3);
         liar = new HostilePresence(hostile, founder.swarm.id());
-        liar.tellUntilHeard();
+        heard();
     }
 
     private Optional<Presence.Present> seen(TestNode who) {
@@ -50,13 +50,20 @@ class HostilePresenceTest extends TestNodes {
                 .findFirst();
     }
 
+    /// All that was told before is heard, and the founder has the liar for present with the report of its last word.
+    private void heard() {
+        liar.tellUntilHeard();
+        await().untilAsserted(
+                        () -> assertThat(seen(hostile).orElseThrow().report()).containsExactly(1));
+    }
+
     @Test
     void of_two_streams_of_a_member_the_earlier_is_reset_and_a_third_is_heard() throws Exception {
         try (Stream late = hostile.swarm.open(founder.swarm.id(), SwimStreams.PROTOCOL)) {
             Delimited.write(late, Codec.encode(HostilePresence.want(victim.swarm.id())));
             await().untilAsserted(() ->
                     assertThatIOException().isThrownBy(() -> liar.tell(HostilePresence.want(victim.swarm.id()))));
-            liar.tellUntilHeard();
+            heard();
             assertThatIOException().isThrownBy(() -> late.input().read());
         }
     }
@@ -74,7 +81,7 @@ class HostilePresenceTest extends TestNodes {
                         List.of(), List.of(new Suspicion(place, version, Map.of(Place.of(by.self()), signature)))));
             }
         }
-        liar.tellUntilHeard();
+        heard();
         assertThat(seen(victim)).isPresent();
         assertThat(founder.presence.state(victim.swarm.id())).isEqualTo(Presence.State.ALIVE);
     }
@@ -84,20 +91,20 @@ class HostilePresenceTest extends TestNodes {
         liar.tell(liar.word(new byte[Presence.MAX_REPORT + 1]));
         await().until(() ->
                 seen(hostile).filter(one -> one.report().length == 0).isPresent());
-        liar.tellUntilHeard();
+        heard();
     }
 
     @Test
     void a_flood_of_words_is_not_passed_on_and_old_ones_count_nothing() throws Exception {
         Alive first = liar.word(new byte[] {2});
         liar.tell(first);
-        liar.tellUntilHeard();
+        heard();
         liar.tell(first);
         for (int i = 0; i < 2000; i++) {
             liar.tell(liar.word(new byte[] {3}));
         }
         assertThat(seen(hostile).orElseThrow().report()[0]).isNotEqualTo((byte) 2);
-        liar.tellUntilHeard();
+        heard();
         assertThat(founder.presence.state(victim.swarm.id())).isEqualTo(Presence.State.ALIVE);
     }
 }
