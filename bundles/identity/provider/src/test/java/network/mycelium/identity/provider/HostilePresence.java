@@ -3,7 +3,6 @@ package network.mycelium.identity.provider;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,6 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// its own can be reset, and what was told on it is lost. Like an honest member it opens another one then.
 public final class HostilePresence {
     private static final byte[] TYPE = {};
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
     /// A member that turns a second time goes on from its last word: others remember that.
     private static final AtomicLong INCARNATIONS = new AtomicLong();
 
@@ -89,7 +87,7 @@ public final class HostilePresence {
         List<Message> all = new ArrayList<>(List.of(messages));
         all.add(news(mark));
         all.add(want(node.swarm.id()));
-        await().atMost(PATIENCE).ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+        await().ignoreExceptionsInstanceOf(IOException.class).until(() -> {
             tell(all.toArray(Message[]::new));
             return recorded(node.swarm.id()).stream()
                     .anyMatch(word -> word.version().equals(mark.version()));
