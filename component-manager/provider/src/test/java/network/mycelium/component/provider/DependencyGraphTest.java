@@ -2,7 +2,10 @@ package network.mycelium.component.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +38,14 @@ class DependencyGraphTest {
         bench.close();
     }
 
+    /// As a bundle of a component.
+    private Bundle install(TestBundle bundle) throws Exception {
+        byte[] jar = bundle.bytes();
+        String digest =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(jar));
+        return bench.context.installBundle("mycelium:" + digest, new ByteArrayInputStream(jar));
+    }
+
     private static BundleRevision revision(Bundle bundle) {
         return bundle.adapt(BundleRevision.class);
     }
@@ -61,10 +72,10 @@ class DependencyGraphTest {
 
     @Test
     void packages_lead_from_user_to_exporter_however_far() throws Exception {
-        Bundle c = bench.install(TestBundle.named("c", "1.0.0").header("Export-Package", "c"));
-        Bundle b = bench.install(
+        Bundle c = install(TestBundle.named("c", "1.0.0").header("Export-Package", "c"));
+        Bundle b = install(
                 TestBundle.named("b", "1.0.0").header("Import-Package", "c").header("Export-Package", "b"));
-        Bundle a = bench.install(TestBundle.named("a", "1.0.0").header("Import-Package", "b"));
+        Bundle a = install(TestBundle.named("a", "1.0.0").header("Import-Package", "b"));
         resolve();
         assertThat(closure(graph(), a)).containsExactly("c 1.0.0", "b 1.0.0", "a 1.0.0");
         assertThat(closure(graph(), c)).containsExactly("c 1.0.0");
@@ -74,19 +85,18 @@ class DependencyGraphTest {
 
     @Test
     void bundles_that_need_each_other_are_found_once() throws Exception {
-        Bundle a = bench.install(
+        Bundle a = install(
                 TestBundle.named("a", "1.0.0").header("Import-Package", "b").header("Export-Package", "a"));
-        bench.install(
-                TestBundle.named("b", "1.0.0").header("Import-Package", "a").header("Export-Package", "b"));
+        install(TestBundle.named("b", "1.0.0").header("Import-Package", "a").header("Export-Package", "b"));
         resolve();
         assertThat(closure(graph(), a)).containsExactlyInAnyOrder("a 1.0.0", "b 1.0.0");
     }
 
     @Test
     void a_needed_service_leads_to_who_declares_it_and_an_optional_one_does_not() throws Exception {
-        bench.install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE));
-        Bundle needs = bench.install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
-        Bundle may = bench.install(
+        install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE));
+        Bundle needs = install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
+        Bundle may = install(
                 TestBundle.named("may", "1.0.0")
                         .add(
                                 "Require-Capability",
@@ -98,28 +108,27 @@ class DependencyGraphTest {
 
     @Test
     void who_offers_what_it_needs_itself_needs_nobody() throws Exception {
-        bench.install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE));
-        Bundle own =
-                bench.install(TestBundle.named("own", "1.0.0").offers(RUNNABLE).needs(RUNNABLE));
+        install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE));
+        Bundle own = install(TestBundle.named("own", "1.0.0").offers(RUNNABLE).needs(RUNNABLE));
         resolve();
         assertThat(closure(graph(), own)).containsExactly("own 1.0.0");
     }
 
     @Test
     void of_services_that_are_not_registered_the_newest_version_counts() throws Exception {
-        bench.install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE));
-        bench.install(TestBundle.named("offers", "2.0.0").offers(RUNNABLE));
-        Bundle needs = bench.install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
+        install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE));
+        install(TestBundle.named("offers", "2.0.0").offers(RUNNABLE));
+        Bundle needs = install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
         assertThat(closure(graph(), needs)).containsExactly("offers 2.0.0", "needs 1.0.0");
     }
 
     @Test
     void of_registered_services_the_first_counts_as_for_those_who_look_it_up() throws Exception {
-        bench.install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE).activator(Activators.Registers.class))
+        install(TestBundle.named("offers", "1.0.0").offers(RUNNABLE).activator(Activators.Registers.class))
                 .start();
-        bench.install(TestBundle.named("offers", "2.0.0").offers(RUNNABLE).activator(Activators.Registers.class))
+        install(TestBundle.named("offers", "2.0.0").offers(RUNNABLE).activator(Activators.Registers.class))
                 .start();
-        Bundle needs = bench.install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
+        Bundle needs = install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
         Bundle first = bench.context.getServiceReference(Runnable.class).getBundle();
         assertThat(first.getVersion()).hasToString("1.0.0");
         assertThat(closure(graph(), needs)).containsExactly("offers 1.0.0", "needs 1.0.0");
@@ -128,11 +137,11 @@ class DependencyGraphTest {
 
     @Test
     void a_higher_ranking_counts_more_than_who_was_first() throws Exception {
-        bench.install(TestBundle.named("plain", "1.0.0").offers(RUNNABLE).activator(Activators.Registers.class))
+        install(TestBundle.named("plain", "1.0.0").offers(RUNNABLE).activator(Activators.Registers.class))
                 .start();
-        bench.install(TestBundle.named("ranked", "1.0.0").offers(RUNNABLE).activator(Activators.RegistersRanked.class))
+        install(TestBundle.named("ranked", "1.0.0").offers(RUNNABLE).activator(Activators.RegistersRanked.class))
                 .start();
-        Bundle needs = bench.install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
+        Bundle needs = install(TestBundle.named("needs", "1.0.0").needs(RUNNABLE));
         assertThat(bench.context.getServiceReference(Runnable.class).getBundle().getSymbolicName())
                 .isEqualTo("ranked");
         assertThat(closure(graph(), needs)).containsExactly("ranked 1.0.0", "needs 1.0.0");

@@ -71,6 +71,24 @@ class PlannerTest {
     }
 
     @Test
+    void who_uses_the_core_does_not_keep_a_component_whose_service_the_core_takes() throws Exception {
+        String listener = Runnable.class.getName();
+        bench.install(TestBundle.named("core", "1.0.0")
+                        .header("Export-Package", "core")
+                        .needs(listener))
+                .start();
+        bench.publish(
+                TestBundle.component("user", "1.0.0").add("Import-Package", "core"),
+                TestBundle.component("listens", "1.0.0").offers(listener).activator(Activators.Registers.class));
+        bench.load("listens").load("user");
+
+        bench.change(Kind.UNLOAD, "listens");
+        assertThat(bench.active()).containsExactly("user 1.0.0");
+        assertThat(bench.onDisk().running())
+                .containsExactly(bench.ref("user", "1.0.0").sha256());
+    }
+
+    @Test
     void what_others_hold_is_not_unloaded_without_force() throws Exception {
         bench.load("a@1.0.0");
         bench.changes.carryOut(

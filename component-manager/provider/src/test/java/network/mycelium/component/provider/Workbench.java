@@ -174,8 +174,7 @@ final class Workbench implements AutoCloseable {
         }
     }
 
-    /// As a power cut would: only what is on disk is there for the next one.
-    /// Past the component manager.
+    /// Past the component manager, as the bundles of the core are.
     Bundle install(TestBundle bundle) throws Exception {
         return context.installBundle("test:" + System.nanoTime(), new ByteArrayInputStream(bundle.bytes()));
     }

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mycelium.component.provider.framework.InstalledBundles;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Filter;
 import org.osgi.framework.FrameworkUtil;
@@ -27,6 +28,9 @@ import org.osgi.resource.Wire;
 /// Who needs whom: by wires, of the framework for what is installed and of the resolution for what will be, and
 /// by services, from the requirement on a service to a bundle that declares it. The same rules serve plans and
 /// the running node, so that a plan says what will happen.
+///
+/// The core needs no service of a component: it runs without any. A part of it may wait for one, such as a listener,
+/// but whoever uses the core does not keep that component by this.
 public final class DependencyGraph {
     private static final String SERVICE = "osgi.service";
 
@@ -94,12 +98,17 @@ public final class DependencyGraph {
         for (Requirement requirement : resource.getRequirements(SERVICE)) {
             boolean optional = Namespace.RESOLUTION_OPTIONAL.equals(
                     requirement.getDirectives().get(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE));
-            if (!optional) {
+            if (!optional && !isCore(resource)) {
                 serviceProvider(resource, requirement, needs);
             }
         }
         needs.remove(resource);
         return needs.stream().sorted(Comparator.comparing(DependencyGraph::id)).toList();
+    }
+
+    static boolean isCore(Resource resource) {
+        return resource instanceof BundleRevision revision
+                && InstalledBundles.digest(revision.getBundle()).isEmpty();
     }
 
     private void serviceProvider(Resource consumer, Requirement requirement, Set<Resource> needs) {

@@ -197,8 +197,7 @@ public final class Planner {
         List<BundleRevision> present = installed.present(without);
         Resolution resolution = resolve(spec, present, without, rejected(change, spec, set));
         Resource root = resolution.roots().get(0);
-        if (root instanceof BundleRevision revision
-                && InstalledBundles.digest(revision.getBundle()).isEmpty()) {
+        if (DependencyGraph.isCore(root)) {
             throw new ComponentException(
                     Kind.HELD, "%s is part of the core and always there.".formatted(DependencyGraph.id(root)));
         }
