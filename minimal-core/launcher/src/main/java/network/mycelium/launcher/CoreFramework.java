@@ -134,9 +134,9 @@ final class CoreFramework {
             if (ended.isDone()) {
                 return ExitCode.OK;
             }
-            // Not before: it is for bundles that go.
-            ServiceRegistryLeak.mend(framework);
             tellReady(missing);
+            // Not before: it is for bundles that go.
+            FelixLeaks.mend(framework);
             Thread.ofVirtual().name("scratch").start(storage::removeOlder);
             if (choice.isTrial()) {
                 Thread.ofVirtual().name("core-proof").start(() -> prove(framework));
