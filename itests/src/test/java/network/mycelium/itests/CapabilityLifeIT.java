@@ -87,11 +87,7 @@ class CapabilityLifeIT {
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(rows(node, "component", "list"))
                                 .noneMatch(row -> row.getString("name").matches("tuner|greeter")));
-                await().atMost(SOON).untilAsserted(() -> {
-                    // Classes go with a full collection.
-                    JvmContent.heap(node);
-                    assertThat(JvmContent.traces(node, "tuner")).isEmpty();
-                });
+                JvmContent.awaitGone(node, "tuner");
                 assertThat(node.processes()).isEmpty();
             }
             await().atMost(SOON)
@@ -155,5 +151,6 @@ class CapabilityLifeIT {
                             .contains(seen.getLast()));
         }
         asked.send("component", "unload", "http").ok();
+        assertThat(port).as("nothing that uses the core keeps HTTP").doesNotExist();
     }
 }

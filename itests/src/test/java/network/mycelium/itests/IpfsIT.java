@@ -120,11 +120,7 @@ class IpfsIT {
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(rows(node, "component", "list"))
                             .noneMatch(row -> row.getString("name").equals("ipfs")));
-            await().atMost(SOON).untilAsserted(() -> {
-                // Classes go with a full collection.
-                JvmContent.heap(node);
-                assertThat(JvmContent.traces(node, "mycelium.ipfs")).isEmpty();
-            });
+            JvmContent.awaitGone(node, "mycelium.ipfs");
         }
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(JvmContent.heap(last) - before).isLessThan(MAY_STAY));
