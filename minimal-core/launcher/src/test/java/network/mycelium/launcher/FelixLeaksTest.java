@@ -4,23 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleActivator;
 import org.osgi.framework.Constants;
 import org.osgi.framework.hooks.weaving.WeavingHook;
 import org.osgi.framework.launch.Framework;
@@ -32,8 +28,8 @@ class FelixLeaksTest {
 
     private Framework framework;
 
-    /// The one class of each bundle.
-    static final class Content {}
+    /// The one class of each bundle, which is never started.
+    abstract static class Content implements BundleActivator {}
 
     @BeforeEach
     void start(@TempDir Path storage) throws Exception {
@@ -53,18 +49,8 @@ class FelixLeaksTest {
     }
 
     private Bundle install(String name) throws Exception {
-        var manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().putValue(Constants.BUNDLE_MANIFESTVERSION, "2");
-        manifest.getMainAttributes().putValue(Constants.BUNDLE_SYMBOLICNAME, name);
-        String file = CLASS.replace('.', '/') + ".class";
-        var bytes = new ByteArrayOutputStream();
-        try (var jar = new JarOutputStream(bytes, manifest);
-                var content = getClass().getResourceAsStream("/" + file)) {
-            jar.putNextEntry(new JarEntry(file));
-            content.transferTo(jar);
-        }
-        return framework.getBundleContext().installBundle(name, new ByteArrayInputStream(bytes.toByteArray()));
+        byte[] jar = TestDistribution.jar(name, Content.class);
+        return framework.getBundleContext().installBundle(name, new ByteArrayInputStream(jar));
     }
 
     /// A thread has read a class and is about to define it, when this one loads that class.

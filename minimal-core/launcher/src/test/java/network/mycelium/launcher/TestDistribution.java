@@ -64,7 +64,7 @@ final class TestDistribution {
         return this;
     }
 
-    private static byte[] jar(String name, Class<? extends BundleActivator> activator) throws IOException {
+    static byte[] jar(String name, Class<? extends BundleActivator> activator) throws IOException {
         var manifest = new Manifest();
         var main = manifest.getMainAttributes();
         main.putValue("Manifest-Version", "1.0");
