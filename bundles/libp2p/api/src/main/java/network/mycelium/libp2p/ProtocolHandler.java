@@ -6,7 +6,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 /// Speaks a protocol with whoever opens a stream of it. Register it as a service with the property [#PROTOCOL]: the
 /// protocol is offered from that moment on, and connected peers are told. When the service goes, new streams are
 /// refused, and those that are open have a while to end (the host's `drain_seconds`), unless they are
-/// [idle][Stream#idle]; no connection is lost.
+/// [idle][Stream#idle]; no connection is lost. A node that stops waits 5 seconds at most for all its protocols
+/// together.
 @ConsumerType
 @FunctionalInterface
 public interface ProtocolHandler {

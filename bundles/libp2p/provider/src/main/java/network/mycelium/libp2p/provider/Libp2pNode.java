@@ -38,8 +38,11 @@ import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.protocols.Perf;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -59,6 +62,10 @@ public final class Libp2pNode {
     private static final String MEMBERSHIP = "network/genesis";
     /// When the key is proved if nothing was signed before: the node has better things to do while it boots.
     private static final Duration PROOF = Duration.ofSeconds(1);
+    /// What a node that stops waits for open streams, in all. It takes its protocols back one after the other, and its
+    /// launcher ends it after 15 seconds, with whatever is not closed by then.
+    private static final Duration LAST_DRAIN = Duration.ofSeconds(5);
+
     private static final Logger LOG = System.getLogger(Libp2pNode.class.getName());
 
     private final BundleContext context;
@@ -66,6 +73,7 @@ public final class Libp2pNode {
     private final PeerBook book = new PeerBook();
     private final PeerFile peers;
     private final Offers offers = new Offers();
+    private final SynchronousBundleListener stopListener = this::bundleChanged;
     private volatile Libp2pConfig config;
     // Both are made by the starter, for making and reading keys takes time that boot should not wait for.
     private volatile Swarm swarm;
@@ -86,7 +94,16 @@ public final class Libp2pNode {
 
     @Activate
     synchronized void activate() {
+        context.addBundleListener(stopListener);
         starter = Thread.ofVirtual().name("libp2p-start").start(this::start);
+    }
+
+    private void bundleChanged(BundleEvent event) {
+        boolean nodeStops = event.getType() == BundleEvent.STOPPING
+                && event.getBundle().getBundleId() == Constants.SYSTEM_BUNDLE_ID;
+        if (nodeStops && swarm != null) {
+            swarm.limitDrains(LAST_DRAIN);
+        }
     }
 
     private void start() {
@@ -272,6 +289,7 @@ public final class Libp2pNode {
 
     @Deactivate
     void deactivate() throws InterruptedException {
+        context.removeBundleListener(stopListener);
         synchronized (this) {
             stopped = true;
             if (prover != null) {

@@ -70,6 +70,9 @@ class Libp2pNodeTest {
                     if (method.getName().equals("getProperty")) {
                         return home.toString();
                     }
+                    if (method.getName().endsWith("BundleListener")) {
+                        return null;
+                    }
                     if (arguments[1] instanceof Host registered) {
                         host.complete(registered);
                     }

@@ -1,10 +1,12 @@
 package network.mycelium.libp2p.provider.connections;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.libp2p.ProtocolHandler;
 
 /// The protocols that this node offers. Safe from any thread.
@@ -41,10 +43,10 @@ public final class ProtocolTable {
         }
 
         /// Closes the streams that are idle, waits for the others to end or to become so, then resets those left.
-        public void drain(long millis) {
+        private void drain(long nanos) {
             withdrawn = true;
             serving.stream().filter(SwarmStream::isIdle).forEach(SwarmStream::close);
-            long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+            long until = System.nanoTime() + nanos;
             try {
                 synchronized (this) {
                     for (long left; !serving.isEmpty() && (left = until - System.nanoTime()) > 0; ) {
@@ -59,6 +61,8 @@ public final class ProtocolTable {
     }
 
     private final ConcurrentHashMap<String, Offer> offers = new ConcurrentHashMap<>();
+    /// Nanoseconds that may still be spent waiting for the streams of protocols that are taken back.
+    private final AtomicLong drainBudget = new AtomicLong(Long.MAX_VALUE);
 
     /// @return null if somebody offers it already
     public Offer add(String protocol, ProtocolHandler handler) {
@@ -68,6 +72,18 @@ public final class ProtocolTable {
 
     public void remove(String protocol, Offer offer) {
         offers.remove(protocol, offer);
+    }
+
+    /// Gives the streams of an offer that was removed so long to end, or what is left by [#limitDrains].
+    public void drain(Offer offer, Duration longest) {
+        long began = System.nanoTime();
+        offer.drain(Math.min(longest.toNanos(), drainBudget.get()));
+        drainBudget.addAndGet(began - System.nanoTime());
+    }
+
+    /// From now on the streams of all offers together are waited for so long at most.
+    public void limitDrains(Duration total) {
+        drainBudget.set(total.toNanos());
     }
 
     public Offer get(String protocol) {

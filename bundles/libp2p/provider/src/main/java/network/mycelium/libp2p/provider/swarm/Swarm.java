@@ -214,8 +214,13 @@ public final class Swarm implements Host, AutoCloseable {
         return () -> {
             protocols.remove(protocol, offer);
             identify.changed();
-            offer.drain(manager.settings().drain().toMillis());
+            protocols.drain(offer, manager.settings().drain());
         };
+    }
+
+    /// From now on the streams of all protocols that are taken back are waited for so long at most, together.
+    public void limitDrains(Duration total) {
+        manager.protocols().limitDrains(total);
     }
 
     @Override

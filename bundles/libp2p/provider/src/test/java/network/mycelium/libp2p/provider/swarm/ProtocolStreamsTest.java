@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,12 +39,15 @@ class ProtocolStreamsTest {
             for (int i = 0; i < 5; i++) {
                 held.add(connection.open(HOLD, "/other"));
             }
+            // A stream is counted after its protocol is agreed: else the next one could take the place of the last.
+            await().ignoreExceptions().until(() -> usage(two.b, HOLD).used() == 5);
             assertThatThrownBy(() -> {
                         Stream more = connection.open(HOLD, "/other");
                         more.timeout(Duration.ofSeconds(20));
                         more.input().readAllBytes();
                     })
-                    .isInstanceOf(IOException.class);
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(SocketTimeoutException.class);
             assertThat(usage(two.b, HOLD)).isEqualTo(new Usage(5, 20, 0));
             assertThat(two.a.ping(two.b.id(), Duration.ofSeconds(20))).isPositive();
 
@@ -64,6 +68,37 @@ class ProtocolStreamsTest {
             for (int i = 12; !end.join(Duration.ofMillis(100)); i++) {
                 assertThat(i).as("bytes taken").isLessThan(proposal.length);
                 peer.send(HostilePeer.data(0, 1, new byte[] {proposal[i]}));
+            }
+        }
+    }
+
+    @Test
+    void protocols_that_are_taken_back_share_a_limit_once_there_is_one() throws Exception {
+        int protocols = 60;
+        try (var two = new TwoSwarms(TwoSwarms.withDrain(Settings.DEFAULT, Duration.ofMinutes(10)))) {
+            Connection connection = two.connect();
+            var begun = new CountDownLatch(protocols);
+            List<AutoCloseable> offers = new ArrayList<>();
+            List<Stream> held = new ArrayList<>();
+            for (int i = 0; i < protocols; i++) {
+                offers.add(two.b.handle(HOLD + i, stream -> {
+                    begun.countDown();
+                    stream.input().readAllBytes();
+                }));
+                held.add(connection.open(HOLD + i, "/other"));
+            }
+            begun.await();
+
+            two.b.limitDrains(Duration.ofSeconds(1));
+            long began = System.nanoTime();
+            for (AutoCloseable offer : offers) {
+                offer.close();
+            }
+
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(protocols - 1));
+            for (Stream stream : held) {
+                assertThatThrownBy(() -> stream.input().read()).isInstanceOf(IOException.class);
             }
         }
     }
