@@ -309,6 +309,8 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     @Deactivate
     void deactivate() throws InterruptedException {
         closed = true;
+        // Else a slow member would hold up whoever waits for a fetch, and the node's stop with them.
+        fetcher.close();
         LockSupport.unpark(follower);
         for (AutoCloseable offer : offers) {
             try {

@@ -25,7 +25,7 @@ import network.mycelium.repository.BundleRef.Chunk;
 
 /// Fetches files from the members that have them, chunks in parallel from several. Who sends a wrong chunk is not
 /// asked again for a while; who is slow or leaves gives its chunk back to the others.
-public final class BlobFetcher {
+public final class BlobFetcher implements AutoCloseable {
     private static final Logger LOG = System.getLogger(BlobFetcher.class.getName());
     private static final int MAX_PEERS = 32;
     private static final int MAX_MORE = 8;
@@ -42,6 +42,8 @@ public final class BlobFetcher {
     private final Map<String, Transfer> underWay = new ConcurrentHashMap<>();
     /// Until when a peer is not asked, in nanoseconds of the machine's clock.
     private final Map<PeerId, Long> banned = new ConcurrentHashMap<>();
+
+    private volatile boolean givenUp;
 
     /// @param presence who else may have something
     public BlobFetcher(Host host, Presence presence, Path partials) {
@@ -178,7 +180,7 @@ public final class BlobFetcher {
             boolean known = present.peer().equals(host.id())
                     || asked.stream().anyMatch(c -> c.peer().equals(present.peer()))
                     || unreached.contains(present.peer());
-            if (!known && more.size() < MAX_MORE) {
+            if (!known && more.size() < MAX_MORE && !givenUp) {
                 try {
                     more.add(host.connect(present.peer(), present.addresses()));
                 } catch (IOException e) {
@@ -209,8 +211,17 @@ public final class BlobFetcher {
                 }
             });
         }
-        transfer.await();
+        transfer.await(() -> givenUp);
+        if (givenUp && !transfer.isWhole()) {
+            throw new IOException("this node fetches no more: it stops, or leaves its network");
+        }
         return failures;
+    }
+
+    /// Has all fetches fail within a second, but for one that dials just now. What has come stays on disk.
+    @Override
+    public void close() {
+        givenUp = true;
     }
 
     private void ban(PeerId peer) {

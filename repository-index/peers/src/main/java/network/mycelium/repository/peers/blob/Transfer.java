@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.mycelium.repository.BundleRef.Chunk;
 
@@ -273,8 +274,10 @@ public final class Transfer implements AutoCloseable {
     }
 
     /// Waits until it is whole or nobody is asked any more.
-    synchronized void await() throws IOException {
-        while (!isWhole() && !sources.isEmpty()) {
+    ///
+    /// @param givenUp asked once a second whether to wait no longer
+    synchronized void await(BooleanSupplier givenUp) throws IOException {
+        while (!isWhole() && !sources.isEmpty() && !givenUp.getAsBoolean()) {
             waitFor(TimeUnit.SECONDS.toNanos(1));
         }
     }

@@ -262,6 +262,18 @@ class BlobFetcherTest {
     }
 
     @Test
+    void a_fetcher_that_is_closed_waits_no_longer_for_a_slow_member() throws Exception {
+        var fetcher =
+                new BlobFetcher(asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofHours(1));
+        member(stream -> {
+            fetcher.close();
+            stream.input().readAllBytes();
+        });
+        assertThatThrownBy(() -> fetch(fetcher)).hasMessageContaining("this node fetches no more");
+        assertThat(fetcher.underWay(sha256)).isEmpty();
+    }
+
+    @Test
     void who_still_fetches_gives_what_it_has_already() throws Exception {
         MemoryHost between = host();
         var fetcher = new BlobFetcher(
