@@ -152,7 +152,7 @@ final class ChangeRunner {
             String problem = readiness.await(added, readyTimeout.get());
             if (!problem.isEmpty()) {
                 throw new ComponentException(
-                        notReady(),
+                        unlessNodeStops(Kind.NOT_READY),
                         "%s was not ready within %s and was removed again: %s."
                                 .formatted(
                                         draft.plan().component(),
@@ -161,7 +161,9 @@ final class ChangeRunner {
             }
         } catch (BundleException e) {
             throw new ComponentException(
-                    Kind.REFUSED, "The framework refused a bundle: " + InstalledBundles.words(e) + ".", e);
+                    unlessNodeStops(Kind.REFUSED),
+                    "The framework refused a bundle: " + InstalledBundles.words(e) + ".",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ComponentException(Kind.NOT_READY, "Interrupted; the change was undone.", e);
@@ -169,8 +171,8 @@ final class ChangeRunner {
     }
 
     /// What fails because the node stops tells nothing of the component, which is tried again after the next start.
-    private Kind notReady() {
-        return readiness.nodeStops() ? Kind.UNAVAILABLE : Kind.NOT_READY;
+    private Kind unlessNodeStops(Kind failure) {
+        return readiness.nodeStops() ? Kind.UNAVAILABLE : failure;
     }
 
     private void startOne(Bundle bundle) throws ComponentException {
@@ -179,7 +181,7 @@ final class ChangeRunner {
         } catch (BundleException e) {
             Throwable root = InstalledBundles.root(e);
             throw new ComponentException(
-                    notReady(),
+                    unlessNodeStops(Kind.NOT_READY),
                     "%s did not start and was removed again: %s."
                             .formatted(
                                     Planner.id(bundle),

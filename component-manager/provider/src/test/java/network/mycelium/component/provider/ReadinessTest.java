@@ -2,6 +2,7 @@ package network.mycelium.component.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,6 +108,24 @@ class ReadinessTest {
         bench.publish(TestBundle.component("a", "1.0.0").offers(RUNNABLE).activator(Activators.StopsFramework.class));
         try {
             assertThatThrownBy(() -> bench.load("a"))
+                    .isInstanceOfSatisfying(
+                            ComponentException.class,
+                            e -> assertThat(e.kind()).isEqualTo(ComponentException.Kind.UNAVAILABLE));
+        } finally {
+            System.setProperty("test.stops", "");
+        }
+    }
+
+    @Test
+    void so_may_what_the_framework_does_not_install_because_the_node_stops() throws Exception {
+        System.clearProperty("test.stops");
+        started(TestBundle.named("slow", "1.0.0").activator(Activators.StopsLate.class));
+        bench.publish(TestBundle.component("a", "1.0.0"));
+        try {
+            bench.framework.stop();
+            await().until(() -> bench.framework.getState() == Bundle.STOPPING);
+            assertThatThrownBy(() -> bench.load("a"))
+                    .hasMessageContaining("The framework refused a bundle")
                     .isInstanceOfSatisfying(
                             ComponentException.class,
                             e -> assertThat(e.kind()).isEqualTo(ComponentException.Kind.UNAVAILABLE));
