@@ -244,6 +244,23 @@ class NodeProcessIT {
         }
     }
 
+    @Test
+    void a_node_ends_without_a_bundle_that_never_stops_and_names_it() throws Exception {
+        Path bundle = TestBundle.named("test.stubborn", "1.0.0")
+                .component("stubborn")
+                .activator("", "new java.util.concurrent.Semaphore(0).acquireUninterruptibly();")
+                .write(temp.resolve("jars"));
+        try (var node = NodeProcess.start(temp.resolve("home"))) {
+            node.use(bundle, temp.resolve("repository"));
+            node.send("component", "load", "stubborn").ok();
+            node.send("node", "stop").ok();
+            assertThat(node.awaitExit()).isZero();
+            assertThat(node.home.resolve("log/node.0.log"))
+                    .content()
+                    .contains("did not stop within 15 seconds, and waits for the bundles [test.stubborn]");
+        }
+    }
+
     private Path copyOfDist() throws IOException {
         Path dist = temp.resolve("dist");
         try (var walk = Files.walk(Core.dist())) {

@@ -70,6 +70,15 @@ record CoreBundles(NavigableMap<Integer, List<Path>> levels) {
                 .toList();
     }
 
+    /// The names of those that have begun to stop and are not done, of the core or not.
+    static List<String> stopping(BundleContext context) {
+        return Stream.of(context.getBundles())
+                .filter(bundle -> bundle.getBundleId() != Constants.SYSTEM_BUNDLE_ID)
+                .filter(bundle -> bundle.getState() == Bundle.STOPPING)
+                .map(Bundle::getSymbolicName)
+                .toList();
+    }
+
     private static boolean isFragment(Bundle bundle) {
         return bundle.getHeaders("").get(Constants.FRAGMENT_HOST) != null;
     }

@@ -349,8 +349,9 @@ final class CoreFramework {
                     boolean goesOn = !shuttingDown && (choice.goesOn() || failure != null);
                     LOG.log(
                             Level.ERROR,
-                            "the framework did not stop within {0}; {1}",
-                            STOP_TIMEOUT,
+                            "the framework did not stop within {0} seconds, and waits for the bundles {1}; {2}",
+                            STOP_TIMEOUT.toSeconds(),
+                            CoreBundles.stopping(framework.getBundleContext()),
                             goesOn ? "the node goes on without it" : "the process ends");
                     if (goesOn) {
                         ended.complete(null);
