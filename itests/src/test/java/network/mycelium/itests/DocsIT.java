@@ -71,6 +71,7 @@ class DocsIT {
                             "%s line %d, \"%s\" is not run: %s%n", page, block.line(), block.heading(), block.why());
                 }
             }
+            problems.addAll(nodes.end());
         }
         System.out.printf("%s: %d blocks in %.0f s%n", page, run, (System.nanoTime() - began) / 1e9);
         if (run == 0) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.testkit.LiveFiles;
 import network.mycelium.testkit.NodeControl;
+import network.mycelium.testkit.NodeLogs;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
 
@@ -122,16 +124,33 @@ final class DocumentedNodes implements AutoCloseable {
         return process.exitValue();
     }
 
-    /// Ends those that commands started in the background as well.
-    @Override
-    public void close() throws Exception {
+    /// Ends the nodes, also those that commands started in the background.
+    ///
+    /// @return which of them had died, or had not stopped in order, each with the end of its log
+    List<String> end() throws Exception {
+        List<String> problems = new ArrayList<>();
         for (Path control : LiveFiles.under(scratch, 5)) {
             if (control.endsWith("run/control")) {
-                end(control.getParent().getParent());
+                Path node = control.getParent().getParent();
+                try {
+                    end(node);
+                } catch (ConnectException e) {
+                    problems.add("%s has ended and left its control socket. The end of its log:%n%s"
+                            .formatted(scratch.relativize(node), NodeLogs.end(node)));
+                }
             }
         }
-        for (NodeProcess node : nodes) {
-            node.close();
+        return problems;
+    }
+
+    @Override
+    public void close() throws Exception {
+        try {
+            end();
+        } finally {
+            for (NodeProcess node : nodes) {
+                node.close();
+            }
         }
     }
 

@@ -43,6 +43,16 @@ public final class NodeLogs implements BeforeAllCallback, AfterTestExecutionCall
         }
     }
 
+    /// The last 60 lines of the log of the node with this home, or why there are none: for the message of a failure.
+    public static String end(Path home) {
+        try {
+            List<String> lines = Files.readAllLines(home.resolve("log/node.0.log"));
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - 60), lines.size()));
+        } catch (IOException e) {
+            return "no log: " + e;
+        }
+    }
+
     /// @return of how many nodes
     static int keep(Path folder) throws IOException {
         int kept = 0;

@@ -86,18 +86,9 @@ public final class NodeProcess implements AutoCloseable {
                     if (!process.isAlive()) {
                         throw new IllegalStateException("the node ended with " + process.exitValue() + ": " + output());
                     }
-                    Assertions.assertThat(output()).as(this::endOfLog).contains("ready in");
+                    Assertions.assertThat(output()).as(() -> NodeLogs.end(home)).contains("ready in");
                 });
         return this;
-    }
-
-    private String endOfLog() {
-        try {
-            List<String> lines = Files.readAllLines(home.resolve("log/node.0.log"));
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - 60), lines.size()));
-        } catch (IOException e) {
-            return "no log: " + e;
-        }
     }
 
     /// What the JDK's tool answers to one of its commands.
