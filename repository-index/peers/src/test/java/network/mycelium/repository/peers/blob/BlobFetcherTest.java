@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -243,7 +241,7 @@ class BlobFetcherTest {
             if (left.addAndGet(-CHUNK) < 0) {
                 throw new IOException("gone");
             }
-            return serving(asked);
+            return shelf(file).open(asked);
         }));
         assertThatThrownBy(this::fetch).hasMessageContaining("bytes came");
         assertThat(temp.resolve("partial").resolve(sha256)).exists();
@@ -252,13 +250,6 @@ class BlobFetcherTest {
         MemoryHost other = member(serving(file));
         assertThat(fetch()).isEqualTo(file);
         assertThat(asker.connection(other.id()).orElseThrow().bytesIn()).isLessThan(file.length * 3L / 4);
-    }
-
-    private Optional<SeekableByteChannel> serving(String asked) throws IOException {
-        assertThat(asked).isEqualTo(sha256);
-        Path path = temp.resolve("half");
-        Files.copy(new ByteArrayInputStream(file), path, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-        return Optional.of(Files.newByteChannel(path));
     }
 
     @Test
@@ -283,7 +274,7 @@ class BlobFetcherTest {
         var held = new Semaphore(file.length / 3);
         source.handle(BlobProtocol.ID, server(asked -> {
             held.acquireUninterruptibly(CHUNK);
-            return serving(asked);
+            return shelf(file).open(asked);
         }));
         between.connect(source.id(), List.<Multiaddr>of());
         asker.connect(between.id(), List.<Multiaddr>of());
