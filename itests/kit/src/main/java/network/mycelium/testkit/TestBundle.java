@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import javax.tools.JavaFileObject;
@@ -107,7 +108,12 @@ public final class TestBundle {
         }
         var manifest = new Manifest();
         headers.forEach((k, v) -> manifest.getMainAttributes().putValue(k, v));
-        try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+        try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
+            // With a fixed time, so that the same bundle has the same digest a moment later.
+            var head = new JarEntry(JarFile.MANIFEST_NAME);
+            head.setTime(0);
+            out.putNextEntry(head);
+            manifest.write(out);
             for (var entry : content.entrySet()) {
                 var e = new JarEntry(entry.getKey());
                 e.setTime(0);

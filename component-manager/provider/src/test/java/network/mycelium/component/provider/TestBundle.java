@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.osgi.framework.BundleActivator;
@@ -67,7 +68,12 @@ final class TestBundle {
 
     byte[] bytes() throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var out = new JarOutputStream(bytes, manifest)) {
+        try (var out = new JarOutputStream(bytes)) {
+            // With a fixed time, so that the same bundle has the same digest a moment later.
+            var head = new JarEntry(JarFile.MANIFEST_NAME);
+            head.setTime(0);
+            out.putNextEntry(head);
+            manifest.write(out);
             for (Class<?> one : classes) {
                 String path = one.getName().replace('.', '/') + ".class";
                 var entry = new JarEntry(path);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
@@ -52,7 +53,12 @@ public final class Repositories {
         all.forEach(manifest.getMainAttributes()::putValue);
         Path jar = Files.createDirectories(folder.resolve("jars")).resolve(name + "-" + version + ".jar");
         try (OutputStream out = Files.newOutputStream(jar);
-                var zip = new JarOutputStream(out, manifest)) {
+                var zip = new JarOutputStream(out)) {
+            // With a fixed time, so that the same bundle has the same digest a moment later.
+            var head = new ZipEntry(JarFile.MANIFEST_NAME);
+            head.setTime(0);
+            zip.putNextEntry(head);
+            manifest.write(zip);
             if (bytes > 0) {
                 var entry = new ZipEntry("noise");
                 entry.setTime(0);
