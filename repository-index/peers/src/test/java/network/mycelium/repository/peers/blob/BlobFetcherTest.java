@@ -241,6 +241,7 @@ class BlobFetcherTest {
             if (left.addAndGet(-CHUNK) < 0) {
                 throw new IOException("gone");
             }
+            assertThat(asked).isEqualTo(sha256);
             return shelf(file).open(asked);
         }));
         assertThatThrownBy(this::fetch).hasMessageContaining("bytes came");
@@ -274,6 +275,7 @@ class BlobFetcherTest {
         var held = new Semaphore(file.length / 3);
         source.handle(BlobProtocol.ID, server(asked -> {
             held.acquireUninterruptibly(CHUNK);
+            assertThat(asked).isEqualTo(sha256);
             return shelf(file).open(asked);
         }));
         between.connect(source.id(), List.<Multiaddr>of());
