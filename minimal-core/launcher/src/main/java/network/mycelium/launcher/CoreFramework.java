@@ -349,7 +349,8 @@ final class CoreFramework {
                     boolean goesOn = !shuttingDown && (choice.goesOn() || failure != null);
                     LOG.log(
                             Level.ERROR,
-                            "the framework did not stop within {0} seconds, and waits for the bundles {1}; {2}",
+                            "the framework did not stop within {0} seconds, and waits for the bundles {1}; {2}."
+                                    + " If that happens again, update or unload their components, or update the core.",
                             STOP_TIMEOUT.toSeconds(),
                             CoreBundles.stopping(framework.getBundleContext()),
                             goesOn ? "the node goes on without it" : "the process ends");
