@@ -20,6 +20,7 @@
     <module>bnd/checks</module>
     <!-- Before all bundles: bnd asks it which commands they have. -->
     <module>bnd/commands</module>
+    <module>bundles/testing</module>
     <module>minimal-core/files</module>
     <module>minimal-core/backup</module>
     <module>minimal-core/launcher</module>
@@ -173,6 +174,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>containers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>distribution</artifactId><version>${project.version}</version></dependency>

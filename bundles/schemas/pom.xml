@@ -10,5 +10,6 @@
   <description>For tests alone: compares hand-written readers and writers with the .proto files, by protobuf-java.</description>
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

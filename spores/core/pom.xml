@@ -17,6 +17,7 @@
     <!-- Another implementation under the same simulation. What its POM drags in it does not need. -->
     <dependency><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>0.7</version><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -15,6 +15,7 @@
     <!-- The messages that it reads and writes by hand. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
     <!-- Of the simulated network, and of random sets of documents; the profile soak raises them. -->

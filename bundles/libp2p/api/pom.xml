@@ -8,4 +8,7 @@
   <artifactId>libp2p.api</artifactId>
   <name>Mycelium :: libp2p :: api</name>
   <description>Peers, connections, streams, protocols and topics of libp2p, as services.</description>
+  <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+  </dependencies>
 </project>

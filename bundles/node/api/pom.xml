@@ -8,6 +8,9 @@
   <artifactId>node.api</artifactId>
   <name>Mycelium :: node :: api</name>
   <description>What any bundle brings to the node that it runs on: commands, health checks, status, metrics; and what it reserves there.</description>
+  <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+  </dependencies>
   <build>
     <plugins>
       <plugin>

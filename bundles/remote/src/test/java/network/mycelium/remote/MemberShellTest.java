@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
@@ -27,6 +28,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import network.mycelium.shell.Shell;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -96,9 +98,11 @@ class MemberShellTest {
                                     }));
         }
 
+        private final Random random = new Random(Seeds.first());
+
         /// Now and then it takes longer than a stream waits.
         private int read(byte[] buffer, int offset, int length) throws IOException {
-            if (Math.random() < 0.5) {
+            if (random.nextBoolean()) {
                 throw new SocketTimeoutException("nothing came");
             }
             return request.read(buffer, offset, length);

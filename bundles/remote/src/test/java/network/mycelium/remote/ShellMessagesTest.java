@@ -14,13 +14,14 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Commands for other members, and orders, beside their schema and their page.
 class ShellMessagesTest {
     private static final Schema SCHEMA = Schema.of("mycelium/shell/v1/shell.proto");
 
-    private final Random random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+    private final Random random = new Random(Seeds.first());
 
     private static Statement order(byte[] body) {
         return new Statement(OrderCodec.KIND, "0123456789abcdef", 7, Instant.EPOCH, Instant.MAX, body, List.of());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ComparisonsTest {
@@ -16,7 +17,7 @@ class ComparisonsTest {
 
     private static void check(Comparisons.Reader<DynamicMessage> reader, Comparisons.Writer<DynamicMessage> writer)
             throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         Comparisons.check(TYPE, new RandomMessages(random), random, reader, writer);
     }

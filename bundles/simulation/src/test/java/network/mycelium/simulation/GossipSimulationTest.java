@@ -8,14 +8,14 @@ import java.util.List;
 import network.mycelium.libp2p.core.gossip.GossipConfig;
 import network.mycelium.simulation.GossipSimulation.Spread;
 import network.mycelium.simulation.Links.Conditions;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class GossipSimulationTest {
     private static final String TOPIC = "news";
 
     private static long seed() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         return seed;
     }
 

@@ -39,12 +39,4 @@ class SimulationTest {
                 .hasMessage("seed 42, after 1.500000 s: two leaders");
     }
 
-    @Test
-    void a_seed_that_fails_comes_with_the_command_that_replays_it() {
-        assertThatThrownBy(() -> Seeds.each(10, seed -> {
-                    throw new IllegalStateException("seed " + seed);
-                }))
-                .hasMessageMatching("(?s)seed (-?\\d+)\nreplay with \\./mycelium test -Dtest=SimulationTest#"
-                        + "a_seed_that_fails_comes_with_the_command_that_replays_it .*-Dseed=\\1");
-    }
 }

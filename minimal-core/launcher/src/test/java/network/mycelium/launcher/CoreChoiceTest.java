@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,7 +163,7 @@ class CoreChoiceTest {
     /// Every step is one rename or one removal: whichever was the last, a whole core is chosen.
     @Test
     void a_power_cut_at_any_point_leaves_the_old_core_or_the_new_one() throws IOException {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         String current = "1.0.0";
         for (int cut = 0; cut < 200; cut++) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,7 +109,7 @@ class CoreManifestTest {
 
     @Test
     void missing_large_and_malformed_manifests_are_refused_and_nothing_else_is_thrown() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         Path manifest = dist.dir.resolve(CoreManifest.FILE);
         byte[] good = Files.readAllBytes(manifest);

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,12 +65,11 @@ class MultiaddrTest {
 
     @Test
     void random_bytes_never_do_more_than_be_refused() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         Random random = new Random(seed);
         byte[] good =
                 Multiaddr.parse("/ip4/1.2.3.4/tcp/1/p2p/" + ID + "/p2p-circuit").bytes();
-        for (int i = 0; i < 100_000; i++) {
+        for (int i = 0; i < Seeds.rounds(100_000); i++) {
             byte[] bytes = i % 2 == 0 ? new byte[random.nextInt(40)] : good.clone();
             if (i % 2 == 0) {
                 random.nextBytes(bytes);

@@ -36,12 +36,13 @@ import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statement;
 import network.mycelium.node.command.Access;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Whatever bytes come, a parser gives something that can be worked with, or says why not.
 class CodecFuzzTest {
-    private static final int ROUNDS = Integer.getInteger("mutations", 5_000);
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private static final int ROUNDS = Seeds.rounds("mutations", 5_000);
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
 
     private static Statement statement(String key, byte[] body) {

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import network.mycelium.component.director.SimulatedNetwork.Nature;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Roll-outs in networks to which anything happens.
 class SimulatedRolloutTest {
     private static final int NODES = 7;
-    private static final int RUNS = Integer.getInteger("simulations", 25);
+    private static final int RUNS = Seeds.rounds("simulations", 25);
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
 
     private interface Run {
         void run(Random random, String replay);

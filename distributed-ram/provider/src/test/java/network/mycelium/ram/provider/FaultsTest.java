@@ -16,6 +16,7 @@ import network.mycelium.component.fence.Fence;
 import network.mycelium.ram.Replica;
 import network.mycelium.ram.core.message.Opening;
 import network.mycelium.ram.provider.link.Link.Conditions;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class FaultsTest {
     /// More than waits for a backup.
     private static final int MANY = 2_000;
 
-    private final long seed = Long.getLong("seeds.from", System.nanoTime());
+    private final long seed = Seeds.first();
 
     @TempDir
     Path folder;
@@ -38,7 +39,6 @@ class FaultsTest {
 
     @BeforeEach
     void start() throws Exception {
-        System.out.println("replay with -Dseeds.from=" + seed);
         pair = new TestPair(folder, seed);
     }
 

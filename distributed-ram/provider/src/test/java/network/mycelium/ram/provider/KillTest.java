@@ -15,6 +15,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import network.mycelium.ram.Replication;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes that are killed or frozen, each a process. `-Psoak` for 200 kills.
 class KillTest {
-    private static final int KILLS = Integer.getInteger("kills", 10);
+    private static final int KILLS = Seeds.rounds("kills", 10);
 
     @TempDir
     Path folder;

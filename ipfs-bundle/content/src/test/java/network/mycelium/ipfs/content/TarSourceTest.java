@@ -19,7 +19,7 @@ import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.core.unixfs.Profile;
 import network.mycelium.ipfs.store.Pin;
 import network.mycelium.tar.TarException;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,7 +159,7 @@ class TarSourceTest {
 
     @Test
     void whatever_comes_is_added_or_refused() {
-        var random = new Random(Seeds.seed("tar"));
+        var random = new Random(Seeds.first());
         // Before the sum is counted, so that what is changed is read.
         Consumer<byte[]> damage = header -> {
             for (int i = random.nextInt(3); i > 0; i--) {

@@ -34,7 +34,7 @@ import network.mycelium.ipfs.core.unixfs.UnixFs;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 /// of what came.
 @Timeout(300)
 class MutationTest {
-    private static final int MUTATIONS = Integer.getInteger("mutations", 1_000);
+    private static final int MUTATIONS = Seeds.rounds("mutations", 1_000);
     /// Objects for a value of one byte, with the text of an exception; and some for each call.
     private static final int MEMORY_PER_BYTE = 400;
 

@@ -20,9 +20,13 @@ import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import network.mycelium.storage.provider.disk.FolderDisk;
+import network.mycelium.testing.Seeds;
 
 /// A node on loopback with blocks on the disk and an exchange.
 final class TestPeer implements AutoCloseable {
+    // Shared, so that a reopened log never repeats a salt.
+    private static final Random SALTS = new Random(Seeds.first());
+
     /// Knows of nobody.
     static final ContentRouting NONE = new ContentRouting() {
         @Override
@@ -47,7 +51,7 @@ final class TestPeer implements AutoCloseable {
                 FolderDisk.at(Files.createDirectories(home.resolve("blocks"))),
                 home.resolve("index"),
                 4L << 30,
-                new Random()::nextLong);
+                SALTS::nextLong);
         store = new BlockStore(blocks);
         exchange = new Exchange(swarm, routing, store).start();
     }

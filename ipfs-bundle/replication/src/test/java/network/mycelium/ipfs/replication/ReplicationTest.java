@@ -24,7 +24,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ class ReplicationTest {
 
     @Test
     void every_file_is_read_on_all_survivors_after_a_node_died_with_its_store() throws Exception {
-        var random = new Random(Seeds.seed("survivors"));
+        var random = new Random(Seeds.first());
         List<Node> five = nodes.start(0, 5);
         Map<Cid, byte[]> files = new HashMap<>();
         for (int i = 0; i < 40; i++) {

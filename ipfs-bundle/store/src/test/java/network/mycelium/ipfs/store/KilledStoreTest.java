@@ -16,14 +16,14 @@ import java.util.concurrent.locks.LockSupport;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.provider.stores.TestStores;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A process is killed at any point of adding, pinning, unpinning, collecting and compacting: what it said to be pinned
 /// is there with all below it, and nothing that it unpinned comes back.
 class KilledStoreTest {
-    private static final int KILLS = Integer.getInteger("kills", 30);
+    private static final int KILLS = Seeds.rounds("kills", 30);
     private static final int THREADS = 3;
     private static final int DAGS = 200;
     private static final int MAX_ACKNOWLEDGED = 150;
@@ -144,7 +144,7 @@ class KilledStoreTest {
 
     @Test
     void a_killed_process_keeps_what_it_pinned_and_nothing_else() throws Exception {
-        var random = new Random(Seeds.seed("KilledStoreTest"));
+        var random = new Random(Seeds.first());
         Map<Integer, Boolean> pinned = new HashMap<>();
         for (int dag = 0; dag < DAGS; dag++) {
             pinned.put(dag, false);

@@ -16,7 +16,7 @@ import network.mycelium.ipfs.core.Block;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.storage.provider.disk.PowerDisk;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +66,7 @@ class ScrubTest {
 
     @Test
     void one_block_in_a_hundred_is_damaged_and_all_are_found_and_repaired() throws IOException {
-        var random = new Random(Seeds.seed("ScrubTest"));
+        var random = new Random(Seeds.first());
         List<Block> all = new ArrayList<>();
         List<Cid> nodes = new ArrayList<>();
         for (int i = 1; i <= BLOCKS; i += WIDTH) {

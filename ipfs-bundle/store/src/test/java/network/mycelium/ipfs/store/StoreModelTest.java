@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Random;
-import network.mycelium.simulation.Seeds;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.blocks.BlockStore;
 import network.mycelium.storage.provider.disk.PowerDisk;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,12 +6,13 @@ import java.util.Random;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ApprovedIndexTest {
     @Test
     void a_body_follows_its_schema() throws Exception {
-        var random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+        var random = new Random(Seeds.first());
         var messages = new RandomMessages(random)
                 .where("ApprovedIndex.index", RandomMessages.bytes(32))
                 .where("ApprovedIndex.index_size", RandomMessages.numbers(1, 32 << 20));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ReplicasTest {
@@ -19,7 +20,7 @@ class ReplicasTest {
 
     @Test
     void a_copy_is_left_whichever_third_of_the_members_vanishes() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int round = 0; round < 2000; round++) {
             List<String> members = members(random.nextInt(1, 60));

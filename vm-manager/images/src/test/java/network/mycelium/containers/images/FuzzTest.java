@@ -16,7 +16,7 @@ import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.unpack.Trees;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,7 @@ class FuzzTest {
     @TempDir
     Path home;
 
-    private final Random random = new Random(Seeds.seed("images"));
+    private final Random random = new Random(Seeds.first());
     private final int rounds = Seeds.rounds("mutations", ROUNDS);
 
     private byte[] damaged(byte[] sound) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import network.mycelium.containers.images.fetch.Puller;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.Reference;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ class KilledPullTest {
     @Test
     void a_kill_at_any_moment_leaves_whole_blobs_and_layers() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "hiding files takes root");
-        var random = new Random(Seeds.seed("killed pull"));
+        var random = new Random(Seeds.first());
         Path from = home.resolve("from");
         try (var images = new Images(from, 1L << 30)) {
             images.importFrom(TestLayouts.busybox(home), WEB);

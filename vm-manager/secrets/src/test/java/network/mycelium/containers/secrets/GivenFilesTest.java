@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mycelium.containers.secrets.GivenFiles.Change;
 import network.mycelium.containers.secrets.GivenFiles.Place;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,7 +128,7 @@ class GivenFilesTest {
 
     @Test
     void a_node_killed_while_it_replaces_them_leaves_one_version_whole() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         Path folder = temp.resolve("web");
         for (int round = 0; round < 4; round++) {

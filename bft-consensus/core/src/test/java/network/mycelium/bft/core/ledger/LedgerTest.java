@@ -29,7 +29,7 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {

@@ -10,6 +10,7 @@ import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class RequestPoolTest {
@@ -62,7 +63,7 @@ class RequestPoolTest {
 
     @Test
     void requests_follow_their_schema() throws Exception {
-        var random = new Random(Long.getLong("seed", 1));
+        var random = new Random(Seeds.first());
         byte[] key = FakeSignatures.key(1).message();
         var messages = new RandomMessages(random)
                 .where("Request.author", any -> key)

@@ -28,6 +28,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
@@ -76,8 +77,7 @@ class CodecTest {
 
     @Test
     void messages_follow_their_schema() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         var messages = new RandomMessages(random);
         messages.where("Subject.kind", r -> r.nextBoolean() ? 0 : 2)

@@ -6,7 +6,7 @@ import java.time.Duration;
 import network.mycelium.bft.core.simplex.SimplexConfig;
 import network.mycelium.simulation.Links.Conditions;
 import network.mycelium.simulation.RandomFaults;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -19,7 +19,7 @@ import network.mycelium.bft.core.vote.Subject;
 import network.mycelium.bft.core.vote.Vote;
 import network.mycelium.simulation.Links.Conditions;
 import network.mycelium.simulation.Scenario;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -2,7 +2,7 @@ package network.mycelium.bft.core.twins;
 
 import java.util.Random;
 import java.util.stream.IntStream;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 

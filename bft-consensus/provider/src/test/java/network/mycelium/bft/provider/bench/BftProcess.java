@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -132,7 +132,7 @@ public final class BftProcess {
     }
 
     private static SegmentedLog log(Path folder) throws IOException {
-        return SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new Random()::nextLong);
+        return SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new SecureRandom()::nextLong);
     }
 
     private void serve(int number, Path folder) throws Exception {

@@ -19,6 +19,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.testing.Seeds;
 
 /// A validator with a real key that proposes nothing, and in each view votes for two blocks, to give the view up and to
 /// finalise it.
@@ -29,7 +30,7 @@ final class Liar {
     private final Validators validators;
     private final Signatures signatures;
     private final List<Outbox> others;
-    private final Random random = new Random();
+    private final Random random = new Random(Seeds.first());
     private final Set<Long> views = ConcurrentHashMap.newKeySet();
 
     /// @param peers all validators, in the order of their places

@@ -11,6 +11,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A node that came back from a backup has no journal, and none that tells of epochs after the backup.
 class EpochJournalTest {
+    // Shared, so that a reopened log never repeats a salt.
+    private static final Random SALTS = new Random(Seeds.first());
     private static final Key KEY = FakeSignatures.key(1);
     private static final Key NEXT_KEY = FakeSignatures.key(2);
     private static final Optional<Hash> BACKUP = Optional.of(Hash.sha256(new byte[] {1}));
@@ -41,7 +44,7 @@ class EpochJournalTest {
     }
 
     private SegmentedLog log(String name) throws IOException {
-        return SegmentedLog.open(FolderDisk.at(folder.resolve(name)), 1 << 20, new Random()::nextLong);
+        return SegmentedLog.open(FolderDisk.at(folder.resolve(name)), 1 << 20, SALTS::nextLong);
     }
 
     private boolean mayVote(int epoch, Key key, Optional<Hash> restored) {

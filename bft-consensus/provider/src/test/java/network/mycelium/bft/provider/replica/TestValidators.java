@@ -33,9 +33,13 @@ import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
+import network.mycelium.testing.Seeds;
 
 /// Validators with real threads, logs and signatures over a network in memory, who order numbers.
 final class TestValidators implements AutoCloseable {
+    // Shared, so that a reopened log never repeats a salt.
+    private static final Random SALTS = new Random(Seeds.first());
+
     /// One of them, while it runs.
     final class Member implements Validator.Listener, AutoCloseable {
         final Numbers application = new Numbers();
@@ -130,7 +134,7 @@ final class TestValidators implements AutoCloseable {
 
     private SegmentedLog log(int place, String name) throws Exception {
         Path own = Files.createDirectories(folder(place, name));
-        return SegmentedLog.open(FolderDisk.at(own), 1 << 30, new Random()::nextLong);
+        return SegmentedLog.open(FolderDisk.at(own), 1 << 30, SALTS::nextLong);
     }
 
     Path folder(int place, String name) {

@@ -24,6 +24,7 @@ import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.schemas.Canonical;
 import network.mycelium.schemas.FieldNames;
 import network.mycelium.schemas.Schema;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Compares the readers of this module with protobuf-java on `authority.proto`.
@@ -32,7 +33,7 @@ class AuthoritySchemaTest {
     private static final int SETS = 12;
     private static final int DAMAGES = 20;
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
     private final Set<String> nameless = new TreeSet<>();
     private int refused;

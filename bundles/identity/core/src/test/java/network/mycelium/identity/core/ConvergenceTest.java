@@ -23,6 +23,7 @@ import network.mycelium.identity.core.store.Pin;
 import network.mycelium.identity.core.store.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ConvergenceTest {
@@ -31,9 +32,8 @@ class ConvergenceTest {
 
     @Test
     void any_order_of_any_set_gives_what_the_pseudo_code_gives() {
-        long seed = Long.getLong("seed", new Random().nextLong());
-        int sets = Integer.getInteger("sets", 1_000);
-        System.out.println("-Dseed=" + seed + " -Dsets=" + sets);
+        long seed = Seeds.first();
+        int sets = Seeds.rounds("sets", 1_000);
         Random seeds = new Random(seed);
         for (int i = 0; i < sets; i++) {
             long one = seeds.nextLong();

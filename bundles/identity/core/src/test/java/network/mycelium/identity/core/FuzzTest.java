@@ -18,14 +18,15 @@ import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.store.Sender;
 import network.mycelium.identity.core.wire.MalformedDocument;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Garbage, truncation and flipped bits in everything that is parsed: a document that reads the same when it is written
 /// again, or [MalformedDocument], and nothing else.
 class FuzzTest {
-    private static final int ROUNDS = Integer.getInteger("mutations", 3_000);
+    private static final int ROUNDS = Seeds.rounds("mutations", 3_000);
 
-    private final long seed = Long.getLong("seed", new Random().nextLong());
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
     private final World world = new World();
 
@@ -92,7 +93,6 @@ class FuzzTest {
 
     @Test
     void no_bytes_make_a_parser_throw_anything_but_malformed() {
-        System.out.println("-Dseed=" + seed + " -Dmutations=" + ROUNDS);
         for (Parser parser : parsers()) {
             parser.parse().accept(parser.sample());
             int refused = 0;

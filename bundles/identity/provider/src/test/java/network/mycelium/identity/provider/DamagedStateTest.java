@@ -18,6 +18,7 @@ import network.mycelium.identity.Charters.Change;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.provider.documents.DocumentFile;
 import network.mycelium.node.command.Access;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -87,8 +88,7 @@ class DamagedStateTest extends TestNodes {
     @Test
     void whatever_becomes_of_one_file_the_node_takes_its_place_and_what_it_said_holds() throws Exception {
         fill();
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("-Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         Map<String, byte[]> whole = new LinkedHashMap<>();
         for (String name : FILES) {

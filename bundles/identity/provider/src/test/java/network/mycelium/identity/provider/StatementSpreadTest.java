@@ -28,6 +28,7 @@ import network.mycelium.simulation.GossipSimulation.Spread;
 import network.mycelium.simulation.Links;
 import network.mycelium.simulation.Links.Conditions;
 import network.mycelium.simulation.Simulation;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// A thousand nodes in one process, each with the statements of a node, under the node's own gossip over simulated
@@ -68,8 +69,7 @@ class StatementSpreadTest {
 
     @Test
     void a_directive_holds_on_nearly_all_of_a_thousand_nodes_within_two_seconds() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var simulation = new Simulation(seed);
         for (int i = 0; i < NODES; i++) {
             stores.add(new DocumentStore(genesis, signer.check()));

@@ -6,19 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
+import network.mycelium.testing.PublicFiles;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// The vectors of multiformats/multibase (tests) and multiformats/multihash (tests/values), unchanged, in the test
-/// resources.
+/// The vectors of multiformats/multibase (tests) and multiformats/multihash (tests/values).
 class VectorsTest {
     @TestFactory
     List<DynamicTest> multibase_encodes_and_decodes_as_the_vectors_say() {
-        return List.of("basic.csv", "leading_zero.csv", "two_leading_zeros.csv").stream()
+        return Stream.of("multibase/basic.csv", "multibase/leading_zero.csv", "multibase/two_leading_zeros.csv")
                 .flatMap(file -> rows(file).stream().skip(1).map(row -> {
                     byte[] plain = unescape(rows(file).getFirst()[1]);
                     return DynamicTest.dynamicTest(file + " " + row[0], () -> {
@@ -33,7 +35,7 @@ class VectorsTest {
 
     @TestFactory
     List<DynamicTest> multibase_reads_either_case_where_the_base_has_one() {
-        return rows("case_insensitivity.csv").stream()
+        return rows("multibase/case_insensitivity.csv").stream()
                 .skip(1)
                 .map(row -> DynamicTest.dynamicTest(
                         row[0],
@@ -45,7 +47,7 @@ class VectorsTest {
 
     @Test
     void multihash_digests_as_the_vectors_say() {
-        List<String[]> rows = rows("multihash.csv");
+        List<String[]> rows = rows("multihash/test_cases.csv");
         for (String[] row : rows.subList(1, rows.size())) {
             int bits = Integer.parseInt(row[1]);
             String name = row[0].equals("sha3") ? "sha3-" + fullBits(row, bits) : row[0];
@@ -94,9 +96,8 @@ class VectorsTest {
     }
 
     private static List<String[]> rows(String file) {
-        try (var in = VectorsTest.class.getResourceAsStream("/" + file)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
+        try {
+            return Files.readAllLines(PublicFiles.path(file)).stream()
                     .filter(line -> !line.isBlank())
                     .map(line -> line.split(","))
                     .map(cells -> Arrays.stream(cells)

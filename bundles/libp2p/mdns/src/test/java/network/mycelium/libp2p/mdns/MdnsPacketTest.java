@@ -9,6 +9,7 @@ import java.util.Random;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
@@ -70,10 +71,10 @@ class MdnsPacketTest {
 
     @Test
     void no_packet_does_more_than_be_refused() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[][] good = {MdnsPacket.question(), MdnsPacket.answer(LABEL, self, List.of(address, address))};
-        for (int i = 0; i < 100_000; i++) {
+        for (int i = 0; i < Seeds.rounds(100_000); i++) {
             byte[] packet = good[i % 2].clone();
             for (int flips = random.nextInt(1, 6); flips > 0; flips--) {
                 packet[random.nextInt(packet.length)] = (byte) random.nextInt();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.util.Random;
 import network.mycelium.libp2p.core.keys.Ed25519Signatures;
 import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class NativeSignaturesTest {
 
     @Test
     void both_sign_alike_and_agree_on_what_is_right_and_on_what_is_forged() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             byte[] secret = new byte[NodeKey.SEED_SIZE];

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class MetatypeTest {
@@ -87,8 +88,7 @@ class MetatypeTest {
         String external =
                 "<!DOCTYPE m [<!ENTITY x SYSTEM \"file:///etc/hostname\">]>" + DOCUMENT.replace("first", "&x;");
         assertThatThrownBy(() -> Metatype.read(in(external))).isInstanceOf(IOException.class);
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = DOCUMENT.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < 2_000; i++) {

@@ -21,6 +21,7 @@ import network.mycelium.shell.Shell.Origin;
 import network.mycelium.shell.Shell.User;
 import network.mycelium.shell.provider.TestShell.Answer;
 import network.mycelium.shell.provider.command.Help;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -174,7 +175,7 @@ class GogoShellTest {
 
     @Test
     void whatever_words_a_restricted_member_sends_nothing_runs_but_what_it_may() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.first();
         var random = new Random(seed);
         String[] pieces = {
             "'",
@@ -210,7 +211,7 @@ class GogoShellTest {
             "é"
         };
         List<List<String>> echoed = new ArrayList<>();
-        for (int i = 0; i < 3000; i++) {
+        for (int i = 0; i < Seeds.rounds(3000); i++) {
             List<String> words = new ArrayList<>();
             if (random.nextInt(3) == 0) {
                 words.addAll(List.of("test", "echo"));

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.shell.provider.terminal.TerminalStream;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class TerminalTextTest {
@@ -42,7 +43,7 @@ class TerminalTextTest {
 
     @Test
     void no_bytes_however_cut_bring_a_control_character_out() throws Exception {
-        long seed = new Random().nextLong();
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int i = 0; i < 2000; i++) {
             byte[] bytes = new byte[random.nextInt(64)];

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import network.mycelium.storage.Database.Migration;
 import network.mycelium.storage.StorageException;
+import network.mycelium.testing.Seeds;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,12 +139,11 @@ class DamagedDatabaseTest {
     /// check value over all of its pages, so a flipped bit may change a table without a word.
     @Test
     void after_any_damage_the_database_works_or_says_what_it_refuses() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("DamagedDatabaseTest seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         int set = 0;
         int refused = 0;
-        for (int round = 0; round < 40; round++) {
+        for (int round = 0; round < Seeds.rounds(40); round++) {
             byte[] bytes = good.clone();
             if (random.nextBoolean()) {
                 bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Outcome;
 import network.mycelium.trust.Standing;
@@ -79,7 +80,7 @@ class ScoringTest {
 
     @Test
     void good_evidence_never_lowers_a_value_and_bad_evidence_never_raises_one() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
             List<Seen> evidence = new ArrayList<>();

@@ -12,6 +12,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Evidence;
 import network.mycelium.trust.Outcome;
@@ -31,7 +32,7 @@ class EvidenceCodecTest {
 
     @Test
     void evidence_follows_its_schema() throws Exception {
-        var random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+        var random = new Random(Seeds.first());
         var messages = new RandomMessages(random)
                 .where(
                         "Evidence.subject",

@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// A file is read whole, or refused with the line that is wrong.
 class StateFileTest {
-    private static final int ROUNDS = Integer.getInteger("mutations", 5_000);
+    private static final int ROUNDS = Seeds.rounds("mutations", 5_000);
     private static final String FILE = """
             {
               "name": "home",
@@ -73,7 +74,7 @@ class StateFileTest {
 
     @Test
     void whatever_is_in_a_file_it_is_read_or_refused() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         String letters = "{}[]\",:\\ \n\tx1-e.u";
         int read = 0;

@@ -23,6 +23,7 @@ import network.mycelium.component.director.member.Members;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.member.Offer;
 import network.mycelium.node.command.Access;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Where one look places instances, and why.
@@ -122,7 +123,7 @@ class InstancePlacementTest {
     /// Whatever the order in which a node learned of them, and soon enough to be done every second.
     @Test
     void all_nodes_place_a_thousand_instances_alike_and_quickly() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         List<Directive> directives = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {

@@ -14,15 +14,16 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.director.member.Members;
 import network.mycelium.component.director.rollout.Waves;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Settings of an instance that go out in waves, in networks where it moves meanwhile.
 class InstanceRolloutTest {
-    private static final int RUNS = Integer.getInteger("simulations", 12);
+    private static final int RUNS = Seeds.rounds("simulations", 12);
     private static final String OLD = "shop";
     private static final String GOOD = "better";
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
 
     private interface Run {
         void run(Random random, String replay);

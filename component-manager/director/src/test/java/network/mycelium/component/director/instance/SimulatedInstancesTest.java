@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Random;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Spread;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Instances in networks to which anything happens.
 class SimulatedInstancesTest {
-    private static final int RUNS = Integer.getInteger("simulations", 12);
+    private static final int RUNS = Seeds.rounds("simulations", 12);
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
 
     private interface Run {
         void run(Random random, String replay);

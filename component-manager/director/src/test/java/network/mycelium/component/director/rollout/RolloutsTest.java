@@ -19,6 +19,7 @@ import network.mycelium.component.director.member.Members;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.member.Placement;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Nodes that each decide by themselves, and a clock that is moved by hand.
@@ -358,9 +359,9 @@ class RolloutsTest {
 
     @Test
     void many_roll_outs_with_failures_by_chance_end_with_all_new_or_all_old() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int run = 0; run < 200; run++) {
+        for (int run = 0; run < Seeds.rounds(200); run++) {
             var other = new RolloutsTest();
             Integer[] bad = random.nextBoolean() ? new Integer[0] : new Integer[] {random.nextInt(10)};
             other.seconds(50, directive(0, false), bad);

@@ -33,6 +33,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// What stands in statements about components, and in reports, beside its schema and its page.
@@ -42,7 +43,7 @@ class StatementSchemasTest {
     private static final Function<Random, Object> VERSION = r -> r.nextInt(9) + ".0." + r.nextInt(99);
     private static final Function<Random, Object> NAME = r -> "name" + r.nextInt(99);
 
-    private final Random random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+    private final Random random = new Random(Seeds.first());
 
     private static Statement statement(byte[] body) {
         return new Statement("kind", "name", 7, Instant.EPOCH, Instant.MAX, body, List.of());

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import network.mycelium.component.DirectedComponents.Terms;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -182,8 +183,7 @@ class HeldTermsTest {
         framework.install("a", ConfiguredFramework.METATYPE).start();
         configured("test.pid", Map.of("port", 7));
         byte[] good = Files.readAllBytes(home.resolve("directed"));
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int i = 0; i < 500; i++) {
             byte[] bad = java.util.Arrays.copyOf(good, random.nextInt(good.length + 1));

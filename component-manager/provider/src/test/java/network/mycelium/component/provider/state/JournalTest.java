@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,7 +104,7 @@ class JournalTest {
 
     @Test
     void damaged_journals_give_a_set_that_was_written_or_none() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         Path file = temp.resolve("journal");
         try (var journal = Journal.open(file)) {
@@ -126,10 +127,10 @@ class JournalTest {
 
     @Test
     void random_bytes_are_no_set() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = NodeSetCodec.encode(set(7));
-        for (int i = 0; i < 50_000; i++) {
+        for (int i = 0; i < Seeds.rounds(50_000); i++) {
             byte[] bytes = good.clone();
             for (int n = random.nextInt(5); n >= 0; n--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);

@@ -12,18 +12,18 @@ import network.mycelium.ram.core.simulation.Bytes;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
     private static final Schema SCHEMA = Schema.of("mycelium/ram/v1/ram.proto");
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
     private final RandomMessages messages = new RandomMessages(random);
 
     @Test
     void messages_follow_their_schema() throws Exception {
-        System.out.println("replay with -Dseed=" + seed);
         assertThat(SCHEMA.objections()).isEmpty();
         for (String[] required : new String[][] {
             {"Opening.begin", "Begin"},

@@ -6,7 +6,7 @@ import java.time.Duration;
 import network.mycelium.simulation.Links.Conditions;
 import network.mycelium.simulation.RandomFaults;
 import network.mycelium.simulation.Scenario;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +32,7 @@ class SurvivalTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void the_guest_survives_a_crash_at_each_step_of_an_epoch(int victim) {
-        long first = Long.getLong("seeds.from", System.nanoTime());
+        long first = Seeds.first();
         for (int step = 0; step < STEPS; step++) {
             GuestSimulation world = world(2 * (first + step));
             world.awaitSafe();

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import network.mycelium.ipfs.core.bitswap.DecisionEngine.Answer;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class DecisionEngineTest {

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import network.mycelium.ipfs.core.bitswap.Arrival.Verdict;
 import network.mycelium.ipfs.core.bitswap.SimulatedPeers.Peer;
 import network.mycelium.libp2p.multiformats.Cid;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class WantManagerTest {

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.Random;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.testing.PublicFiles;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// The fixtures of ipld/ipld, and damaged ones.
 class CarTest {
     private static byte[] fixture(String name) throws IOException {
-        try (InputStream file = CarTest.class.getResourceAsStream("/" + name)) {
-            return file.readAllBytes();
-        }
+        return Files.readAllBytes(PublicFiles.path("car/%s/%s.car".formatted(name, name)));
     }
 
     private static List<Block> read(byte[] bytes) throws IOException {
@@ -38,7 +38,7 @@ class CarTest {
 
     @Test
     void a_car_is_written_as_it_was_read() throws Exception {
-        byte[] first = fixture("carv1-basic.car");
+        byte[] first = fixture("carv1-basic");
         List<Block> blocks = read(first);
         assertThat(blocks).hasSize(8);
         var car = new CarReader(new ByteArrayInputStream(first));
@@ -53,7 +53,7 @@ class CarTest {
 
     @Test
     void the_blocks_of_the_second_version_are_read_without_its_index() throws Exception {
-        byte[] whole = fixture("carv2-basic.car");
+        byte[] whole = fixture("carv2-basic");
         assertThat(read(whole)).hasSize(5);
         for (int length = 0; length < 400; length += 7) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -64,7 +64,7 @@ class CarTest {
     /// The fixture is older than its specification: its index does not begin with a format, and has no codes of hashes.
     @Test
     void the_second_version_is_written_as_go_car_does() throws Exception {
-        byte[] fixture = fixture("carv2-basic.car");
+        byte[] fixture = fixture("carv2-basic");
         var car = new CarReader(new ByteArrayInputStream(fixture));
         var out = new ByteArrayOutputStream();
         var writer = new IndexedCarWriter(out, car.roots());
@@ -94,7 +94,7 @@ class CarTest {
 
     @Test
     void what_is_damaged_is_refused_or_gives_blocks_that_are_right() throws Exception {
-        byte[] right = fixture("carv1-basic.car");
+        byte[] right = fixture("carv1-basic");
         for (int length = 0; length < right.length; length += 13) {
             byte[] cut = Arrays.copyOf(right, length);
             try {
@@ -103,10 +103,9 @@ class CarTest {
                 assertThat(refused).hasMessageNotContaining("null");
             }
         }
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int i = 0; i < Integer.getInteger("mutations", 2_000); i++) {
+        for (int i = 0; i < Seeds.rounds("mutations", 2_000); i++) {
             byte[] changed = right.clone();
             changed[random.nextInt(changed.length)] ^= (byte) (1 << random.nextInt(8));
             try {

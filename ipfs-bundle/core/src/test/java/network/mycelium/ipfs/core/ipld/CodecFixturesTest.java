@@ -2,18 +2,19 @@ package network.mycelium.ipfs.core.ipld;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.stream.Stream;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.testing.PublicFiles;
 import org.junit.jupiter.api.Test;
 
-/// The fixtures of ipld/codec-fixtures: 127 values, each in several formats, in files that are named by their CIDs.
+/// The fixtures of ipld/codec-fixtures: values, each in several formats, in files that are named by their CIDs.
 class CodecFixturesTest {
     private record Fixture(String value, String name, byte[] bytes) {
         String format() {
@@ -32,12 +33,11 @@ class CodecFixturesTest {
 
     private static List<Fixture> fixtures() throws Exception {
         List<Fixture> all = new ArrayList<>();
-        try (InputStream file = CodecFixturesTest.class.getResourceAsStream("/codec-fixtures.zip");
-                var zip = new ZipInputStream(file)) {
-            for (ZipEntry entry; (entry = zip.getNextEntry()) != null; ) {
-                String[] path = entry.getName().split("/");
-                if (path.length == 2 && path[1].contains(".dag-")) {
-                    all.add(new Fixture(path[0], path[1], zip.readAllBytes()));
+        try (Stream<Path> files = Files.walk(PublicFiles.path("ipld-codec-fixtures"), 2)) {
+            for (Path file : files.sorted().toList()) {
+                String name = file.getFileName().toString();
+                if (name.contains(".dag-")) {
+                    all.add(new Fixture(file.getParent().getFileName().toString(), name, Files.readAllBytes(file)));
                 }
             }
         }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.function.Function;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,10 +105,9 @@ class RefusalsTest {
 
     @Test
     void garbage_is_refused_or_read_back_as_it_was() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int i = 0; i < Integer.getInteger("mutations", 20_000); i++) {
+        for (int i = 0; i < Seeds.rounds("mutations", 20_000); i++) {
             byte[] bytes = new byte[random.nextInt(40)];
             random.nextBytes(bytes);
             check(bytes, DagCbor::decode, DagCbor::encode);

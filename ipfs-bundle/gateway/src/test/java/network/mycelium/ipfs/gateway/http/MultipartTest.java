@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import network.mycelium.ipfs.gateway.http.Multipart.Part;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class MultipartTest {
@@ -47,7 +47,7 @@ class MultipartTest {
 
     @Test
     void files_arrive_as_they_were_whatever_is_in_them_and_however_they_come() throws IOException {
-        var random = new Random(Seeds.seed("files_arrive"));
+        var random = new Random(Seeds.first());
         for (int round = 0; round < 50; round++) {
             List<byte[]> files = new ArrayList<>();
             for (int i = random.nextInt(6); i >= 0; i--) {

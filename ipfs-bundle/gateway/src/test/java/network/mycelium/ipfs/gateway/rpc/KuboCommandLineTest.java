@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
 import network.mycelium.ipfs.gateway.TestContent;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,7 +121,7 @@ class KuboCommandLineTest {
 
     @Test
     void a_folder_goes_in_and_comes_out_the_same() throws Exception {
-        var random = new Random(Seeds.seed("a_folder_goes_in"));
+        var random = new Random(Seeds.first());
         Path tree = Files.createDirectories(folder.resolve("tree/sub/empty"))
                 .getParent()
                 .getParent();

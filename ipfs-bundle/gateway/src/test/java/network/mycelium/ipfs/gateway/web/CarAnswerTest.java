@@ -36,7 +36,7 @@ import network.mycelium.ipfs.gateway.TestContent;
 import network.mycelium.ipfs.gateway.http.WebServer;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,7 +118,7 @@ class CarAnswerTest {
 
     @Test
     void a_part_of_a_file_comes_with_what_proves_it_and_nothing_else() throws Exception {
-        long seed = Seeds.seed("a_part_of_a_file");
+        long seed = Seeds.first();
         byte[] bytes = random(100_000, seed);
         Entry file = content.file(bytes, SMALL);
         Cid root = content.directory(Map.of("file", file, "other", content.file("other")))

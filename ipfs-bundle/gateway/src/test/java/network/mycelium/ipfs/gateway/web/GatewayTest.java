@@ -25,7 +25,7 @@ import network.mycelium.ipfs.gateway.TestContent;
 import network.mycelium.ipfs.gateway.http.WebServer;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,7 +108,7 @@ class GatewayTest {
 
     @Test
     void parts_of_a_file_of_many_blocks_are_its_bytes() throws Exception {
-        long seed = Seeds.seed("parts_of_a_file");
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] bytes = new byte[300_000];
         random.nextBytes(bytes);

@@ -19,7 +19,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
@@ -46,7 +46,7 @@ class MessagesTest {
     @Test
     void pages_follow_their_schema() throws Exception {
         assertThat(SCHEMA.objections()).isEmpty();
-        var random = new Random(Seeds.seed("pages"));
+        var random = new Random(Seeds.first());
         var messages = new RandomMessages(random)
                 .where("Page.number", any -> 5L)
                 .where("Page.sequence", RandomMessages.numbers(1, Page.MAX_SEQUENCE))
@@ -59,7 +59,7 @@ class MessagesTest {
 
     @Test
     void requests_and_answers_follow_their_schema() throws Exception {
-        var random = new Random(Seeds.seed("messages"));
+        var random = new Random(Seeds.first());
         int[] numbers = {0};
         var messages = new RandomMessages(random)
                 .where("Owner.peer", PEER)
@@ -78,7 +78,7 @@ class MessagesTest {
 
     @Test
     void decisions_about_places_follow_their_schema() throws Exception {
-        var random = new Random(Seeds.seed("places"));
+        var random = new Random(Seeds.first());
         var messages = new RandomMessages(random).where("Placement.on", PEER).where("Placement.off", PEER);
         Comparisons.check(SCHEMA.message("Placement"), messages, random, PlacementRule::parse, PlacementRule::body);
         PeerId ann = PeerId.parse((byte[]) PEER.apply(random));

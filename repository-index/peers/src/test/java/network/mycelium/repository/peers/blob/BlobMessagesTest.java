@@ -14,12 +14,13 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class BlobMessagesTest {
     private static final Schema SCHEMA = Schema.of("mycelium/repository/v1/blobs.proto");
 
-    private final Random random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+    private final Random random = new Random(Seeds.first());
 
     /// Chunks end with the last that is set: zero bytes after it are not written.
     private static final Function<Random, Object> CHUNKS = random -> {

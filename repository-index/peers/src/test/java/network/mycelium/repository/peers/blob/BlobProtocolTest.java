@@ -10,6 +10,7 @@ import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
 import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class BlobProtocolTest {
@@ -89,11 +90,10 @@ class BlobProtocolTest {
 
     @Test
     void mutated_requests_and_answers_are_refused_or_within_all_bounds() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         int read = 0;
-        for (int i = 0; i < 100_000; i++) {
+        for (int i = 0; i < Seeds.rounds(100_000); i++) {
             var writer = new ProtoWriter().bytes(1, new byte[32]);
             for (int field = 2; field <= 5; field++) {
                 writer.varint(field, random.nextInt(4) == 0 ? random.nextLong() : random.nextInt(100));

@@ -26,6 +26,7 @@ import network.mycelium.repository.peers.blob.BlobProtocol.Request;
 import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class BlobServerTest {
     void any_part_of_a_file_is_given_and_nothing_beyond_its_end() throws Exception {
         serve();
         MemoryHost asker = host(1);
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int i = 0; i < 50; i++) {
             int offset = random.nextInt(SIZE + 1000);
@@ -201,7 +202,7 @@ class BlobServerTest {
         serve();
         MemoryHost asker = host(1);
         asker.connect(server.id(), List.<Multiaddr>of());
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             byte[] rubbish = new byte[random.nextInt(1, 80)];

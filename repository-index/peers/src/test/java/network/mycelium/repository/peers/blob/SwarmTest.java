@@ -22,6 +22,7 @@ import network.mycelium.repository.BundleRef.Chunk;
 import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,7 +142,7 @@ class SwarmTest {
 
     @Test
     void a_hundred_nodes_take_hardly_longer_than_one() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.first();
         new Random(7).nextBytes(file);
         served = temp.resolve("served");
         Files.write(served, file);

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import network.mycelium.repository.RepositoryException;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class BundleInspectorTest {
@@ -63,10 +64,10 @@ class BundleInspectorTest {
 
     @Test
     void mutated_archives_are_read_or_refused_but_never_break_anything() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = zip("dir/file", new byte[500]);
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < Seeds.rounds(20_000); i++) {
             byte[] bytes = good.clone();
             for (int n = random.nextInt(6); n >= 0; n--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);

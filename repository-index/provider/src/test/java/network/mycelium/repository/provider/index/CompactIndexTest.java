@@ -15,6 +15,7 @@ import network.mycelium.files.Sha256;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.provider.resolve.IndexCatalog;
 import network.mycelium.repository.provider.trust.TrustedSource;
+import network.mycelium.testing.Seeds;
 import org.apache.felix.utils.resource.RequirementImpl;
 import org.junit.jupiter.api.Test;
 import org.osgi.resource.Requirement;
@@ -132,7 +133,7 @@ class CompactIndexTest {
 
     @Test
     void what_was_changed_or_cut_anywhere_is_not_opened() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = CompactIndexWriter.write(
                 document(IntStream.range(0, 5)
@@ -141,7 +142,7 @@ class CompactIndexTest {
                 SOURCE,
                 SHA256);
         var lengths = new ArrayList<Integer>(List.of(0, 1, CompactIndex.HEADER_BYTES, good.length - 1));
-        for (int i = 0; i < 10_000; i++) {
+        for (int i = 0; i < Seeds.rounds(10_000); i++) {
             byte[] bytes = good.clone();
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             assertThat(CompactIndex.open(bytes))

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Random;
 import network.mycelium.repository.RepositoryException;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class IndexReaderTest {
@@ -102,10 +103,10 @@ class IndexReaderTest {
 
     @Test
     void mutated_documents_are_read_or_refused_but_never_break_anything() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = GOOD.formatted("bundles/a.jar").getBytes(StandardCharsets.UTF_8);
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < Seeds.rounds(20_000); i++) {
             byte[] bytes = good.clone();
             for (int n = random.nextInt(8); n >= 0; n--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(128);

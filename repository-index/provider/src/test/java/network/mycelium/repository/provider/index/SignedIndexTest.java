@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Random;
 import network.mycelium.repository.provider.trust.Ed25519;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +75,7 @@ class SignedIndexTest {
     @Test
     void no_flipped_bit_is_taken_for_the_signed_file() throws Exception {
         byte[] good = SignedIndex.sign(DOCUMENT, THEN, signer);
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         for (int i = 0; i < 1_000; i++) {
             byte[] bytes = good.clone();

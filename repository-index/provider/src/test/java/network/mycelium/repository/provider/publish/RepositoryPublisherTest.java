@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import network.mycelium.repository.RepositoryException;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,11 +102,11 @@ class RepositoryPublisherTest {
                 .allSatisfy(c -> assertThat(c.problem()).isEmpty());
 
         byte[] good = Files.readAllBytes(archive);
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         Path changed = temp.resolve("changed");
         Path fresh = temp.resolve("fresh");
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < Seeds.rounds(2_000); i++) {
             byte[] bytes = good.clone();
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             Files.write(changed, bytes);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,7 +100,7 @@ class TrustedSourcesTest {
     @Test
     void whatever_is_in_the_file_the_node_comes_up() throws Exception {
         Files.createDirectories(file().getParent());
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = (source(7, DIGEST).line() + "\n").repeat(3).getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < 500; i++) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.home.Homes.Source;
 import network.mycelium.spores.core.latent.Signers;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class HomesTest {
@@ -47,8 +48,7 @@ class HomesTest {
 
     @Test
     void no_question_fails_while_one_of_three_homes_lives_whichever_dies() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         homes.known(Source.LATENT, Signers.peers(3));
         for (long now = 1; now < 10_000_000; now += 5_000) {

@@ -17,12 +17,13 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class LatentMessagesTest {
     private static final Schema SCHEMA = Schema.of("mycelium/spores/v1/latent.proto");
 
-    private final Random random = new Random(Long.getLong("seed", System.nanoTime()));
+    private final Random random = new Random(Seeds.first());
     private int attributes;
 
     /// Each key once, in their order.

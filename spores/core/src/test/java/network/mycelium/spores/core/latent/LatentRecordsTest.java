@@ -15,6 +15,7 @@ import java.util.Set;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.latent.Attendance.Outage;
 import network.mycelium.spores.core.latent.Evidence.Kind;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class LatentRecordsTest {
@@ -38,11 +39,10 @@ class LatentRecordsTest {
 
     @Test
     void a_hundred_thousand_merges_in_whatever_order_and_grouping_give_the_same() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         int merges = 0;
-        while (merges < 100_000) {
+        while (merges < Seeds.rounds(100_000)) {
             List<SignedRecord> said = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
                 // Now and then two things under one number.

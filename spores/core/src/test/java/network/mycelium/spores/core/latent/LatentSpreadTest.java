@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.simulation.Links;
 import network.mycelium.simulation.Links.Conditions;
-import network.mycelium.simulation.Seeds;
 import network.mycelium.simulation.Simulation;
 import network.mycelium.spores.core.latent.Evidence.Kind;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Many nodes with simulated links between them. Each is linked with five before and after it on the ring of

@@ -9,6 +9,7 @@ import java.util.Random;
 import network.mycelium.spores.core.raft.Entry.Kind;
 import network.mycelium.spores.core.raft.JournalRecord.Ballot;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
@@ -39,11 +40,10 @@ class CodecTest {
 
     @Test
     void damaged_messages_are_refused_and_nothing_else() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         int refused = 0;
-        for (int run = 0; run < 50_000; run++) {
+        for (int run = 0; run < Seeds.rounds(50_000); run++) {
             byte[] bytes = MessageCodec.encode(MESSAGES.get(run % MESSAGES.size()));
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             try {

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import network.mycelium.spores.core.raft.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class EntryLogTest {
@@ -28,8 +29,7 @@ class EntryLogTest {
 
     @Test
     void it_holds_what_a_map_would_hold() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         var log = log();
         var model = new TreeMap<Long, Entry>();

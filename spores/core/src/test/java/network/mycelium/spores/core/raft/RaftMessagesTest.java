@@ -13,6 +13,7 @@ import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
 import network.mycelium.spores.core.raft.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class RaftMessagesTest {
@@ -23,8 +24,7 @@ class RaftMessagesTest {
 
     @Test
     void messages_follow_their_schema() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         assertThat(SCHEMA.objections()).isEmpty();
         var messages = new RandomMessages(random)

@@ -6,6 +6,7 @@ import java.util.Random;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class StoreMessagesTest {
@@ -13,8 +14,7 @@ class StoreMessagesTest {
 
     @Test
     void commands_and_results_follow_their_schema() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         var messages = new RandomMessages(random);
         assertThat(SCHEMA.objections()).isEmpty();

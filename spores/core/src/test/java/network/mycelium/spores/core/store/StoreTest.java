@@ -28,6 +28,7 @@ import network.mycelium.spores.core.store.Command.Renew;
 import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.core.store.Result.Reason;
 import network.mycelium.spores.core.store.Result.Refused;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class StoreTest {
@@ -226,8 +227,7 @@ class StoreTest {
 
     @Test
     void a_copy_by_bytes_goes_on_in_the_same_way() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         var original = new Store(Store.Limits.DEFAULT);
         Store copy = original;
@@ -252,8 +252,7 @@ class StoreTest {
 
     @Test
     void damaged_commands_are_refused_or_harmless_but_never_break_a_store() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         int refused = 0;
         for (int run = 0; run < 20_000; run++) {

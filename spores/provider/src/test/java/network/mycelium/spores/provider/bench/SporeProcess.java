@@ -2,12 +2,12 @@ package network.mycelium.spores.provider.bench;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.IntStream;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -87,7 +87,7 @@ public final class SporeProcess {
     private void serve(int number, Path folder) throws Exception {
         Swarm swarm = swarm(number);
         swarm.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/" + ports.get(number))));
-        var log = SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new Random()::nextLong);
+        var log = SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new SecureRandom()::nextLong);
         Configuration members =
                 Configuration.of(members().stream().map(PeerId::toString).toArray(String[]::new));
         TestClients.on(swarm, group(Optional.of(TestGroup.member(swarm, members, log))));

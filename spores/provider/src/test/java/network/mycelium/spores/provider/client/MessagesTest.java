@@ -24,6 +24,7 @@ import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Changes;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Submit;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
@@ -31,8 +32,7 @@ class MessagesTest {
 
     @Test
     void requests_and_answers_follow_their_schema() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         var messages = new RandomMessages(random);
         assertThat(SCHEMA.objections()).isEmpty();

@@ -33,6 +33,7 @@ import network.mycelium.spores.provider.client.Request.Read;
 import network.mycelium.spores.provider.client.Request.Submit;
 import network.mycelium.spores.provider.client.Request.Transfer;
 import network.mycelium.spores.provider.raft.TestGroup;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,8 +132,7 @@ class ServerTest {
         assertThat(refused(submit(OPERATOR, new Elapsed(1_000_000)))).isEqualTo(Kind.INVALID);
         assertThat(refused(submit(MEMBER, new Open(Long.MAX_VALUE)))).isEqualTo(Kind.INVALID);
         assertThat(refused(submit(MEMBER, new Open(0)))).isEqualTo(Kind.INVALID);
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = Messages.encode(new Read(Range.prefix("abc"), 10, false));
         for (int i = 0; i < 200; i++) {

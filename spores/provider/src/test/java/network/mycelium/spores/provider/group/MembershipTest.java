@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// Who votes, in groups that are simulated: whatever the decision says is done at once while a majority is there.
@@ -120,7 +121,7 @@ class MembershipTest {
 
     @Test
     void whatever_comes_and_goes_it_comes_to_rest_and_keeps_a_majority_that_it_has() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         for (int run = 0; run < 50; run++) {
             String replay = "replay with -Dseed=" + (seed + run);
             var random = new Random(seed + run);
@@ -149,7 +150,7 @@ class MembershipTest {
 
     @Test
     void a_thousand_roll_outs_never_take_the_majority() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         for (int run = 0; run < 1_000; run++) {
             String replay = "replay with -Dseed=" + (seed + run);
             var random = new Random(seed + run);

@@ -29,10 +29,14 @@ import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
 import network.mycelium.spores.provider.surroundings.Surroundings;
 import network.mycelium.storage.provider.stores.TestStores;
+import network.mycelium.testing.Seeds;
 
 /// Nodes with real groups, threads and journals in one process, over streams in memory. What they say for their network
 /// all know at once.
 final class TestNodes implements AutoCloseable {
+    // Shared, so that a reopened log never repeats a salt.
+    private static final Random SALTS = new Random(Seeds.first());
+
     static final Duration SOON = Duration.ofSeconds(90);
     static final int GRACE_MILLIS = 1_500;
     private static final String BUNDLE = "network.mycelium.spores";
@@ -74,7 +78,7 @@ final class TestNodes implements AutoCloseable {
             stores = TestStores.in(home(), BUNDLE);
             var kept = new GroupKeeper(
                     this,
-                    new GroupLogs(stores.stores(), stores.admin(), BUNDLE, new Random()),
+                    new GroupLogs(stores.stores(), stores.admin(), BUNDLE, SALTS),
                     (group, name, log) -> Group.join(host, group, name, log, CONFIG, peer -> true),
                     new Membership(GRACE_MILLIS),
                     Duration.ofSeconds(2),

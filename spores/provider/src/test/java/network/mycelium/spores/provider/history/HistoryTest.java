@@ -16,6 +16,7 @@ import network.mycelium.simulation.history.Operation.Outcome;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.provider.client.TestClients;
 import network.mycelium.spores.provider.raft.TestGroup;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,8 +59,7 @@ class HistoryTest {
 
     @Test
     void histories_are_linearizable_though_members_die_and_are_cut_off() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         List<Call> calls = new ArrayList<>();
         try (var group = new TestGroup(folder, 3)) {

@@ -31,12 +31,15 @@ import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.provider.raft.Group.UnavailableException;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members with real logs and threads, over streams in memory.
 class GroupTest {
+    // Shared, so that a reopened log never repeats a salt.
+    private static final Random SALTS = new Random(Seeds.first());
     private static final RaftConfig CONFIG = new RaftConfig(
             Duration.ofMillis(100), Duration.ofSeconds(1), 256 << 10, 32, 32 << 20, 5_000, 256 << 10, false);
 
@@ -65,7 +68,7 @@ class GroupTest {
 
         Member start() throws Exception {
             Path own = Files.createDirectories(folder.resolve(id.toString()));
-            log = SegmentedLog.open(FolderDisk.at(own), 1 << 30, new Random()::nextLong);
+            log = SegmentedLog.open(FolderDisk.at(own), 1 << 30, SALTS::nextLong);
             group = new Group(host, "test", id.toString(), founders, log, CONFIG, peer -> true, snapshotBytes).start();
             return this;
         }

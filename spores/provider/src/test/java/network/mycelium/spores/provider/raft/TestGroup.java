@@ -22,10 +22,13 @@ import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
+import network.mycelium.testing.Seeds;
 
 /// A group with real logs and threads, over a network in memory that further nodes may join: for tests of what
 /// uses one. Nodes have numbers; the members are 1 and up.
 public final class TestGroup implements AutoCloseable {
+    // Shared, so that a reopened log never repeats a salt.
+    private static final Random SALTS = new Random(Seeds.first());
     private static final RaftConfig CONFIG = new RaftConfig(
             Duration.ofMillis(50), Duration.ofMillis(300), 256 << 10, 32, 32 << 20, 5_000, 256 << 10, false);
 
@@ -62,7 +65,7 @@ public final class TestGroup implements AutoCloseable {
 
     public synchronized void start(int node) throws Exception {
         Path own = Files.createDirectories(folder.resolve("" + node));
-        var log = SegmentedLog.open(FolderDisk.at(own), 1 << 30, new Random()::nextLong);
+        var log = SegmentedLog.open(FolderDisk.at(own), 1 << 30, SALTS::nextLong);
         Configuration first =
                 Configuration.of(founders.stream().map(n -> id(n).toString()).toArray(String[]::new));
         members.put(

@@ -16,6 +16,7 @@ import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.SeedSpores.Content;
 import network.mycelium.identity.SeedSpores.Whereabouts;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class BackboneTest {
@@ -91,10 +92,10 @@ class BackboneTest {
 
     @Test
     void it_settles_for_any_neighbourhood_and_keeps_its_bound() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         Optional<Content> content = Optional.empty();
-        for (int round = 0; round < 500; round++) {
+        for (int round = 0; round < Seeds.rounds(500); round++) {
             List<Backbone.Node> heard = new ArrayList<>(nodes(0, 60));
             Collections.shuffle(heard, random);
             heard = heard.subList(0, 1 + random.nextInt(heard.size()));

@@ -13,6 +13,7 @@ import network.mycelium.schemas.Schema;
 import network.mycelium.spores.provider.raft.Group.Position;
 import network.mycelium.spores.provider.raft.TestGroup;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// What is said of a group: that it begins, what its members tell, and what a later one leaves behind.
@@ -21,7 +22,7 @@ class FoundingTest {
 
     @Test
     void it_follows_its_schema_and_names_the_group() throws Exception {
-        var random = new Random(Long.getLong("seed", 1));
+        var random = new Random(Seeds.first());
         var messages = new RandomMessages(random)
                 .where("Founding.epoch", RandomMessages.numbers(1, 1_000_000_000))
                 .where("Founding.member", any -> MEMBER);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import network.mycelium.node.login.LoginPlace.Screen;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// What nodes say when one reads a log on another, or runs a program there.
@@ -65,7 +65,7 @@ class FramesTest {
 
     @Test
     void whatever_comes_is_a_request_or_refused() {
-        var random = new Random(Seeds.seed("FramesTest"));
+        var random = new Random(Seeds.first());
         byte[] good = Request.exec("web", List.of("ls"), Optional.empty()).toBytes();
         for (int i = 0; i < 20_000; i++) {
             byte[] bad = good.clone();

@@ -12,7 +12,7 @@ import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Port.Protocol;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,10 +149,10 @@ class DocumentTest {
 
     @Test
     void whatever_is_thrown_at_it_is_a_document_or_refused() {
-        var random = new Random(Seeds.seed("DocumentTest"));
+        var random = new Random(Seeds.first());
         String alphabet = "{}[]\",:0123456789-.eE\\u truefalsnx/'@\u0000é";
         int documents = 0;
-        for (int i = 0; i < Integer.getInteger("mutations", 20_000); i++) {
+        for (int i = 0; i < Seeds.rounds("mutations", 20_000); i++) {
             var text = new StringBuilder(WHOLE);
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 int at = random.nextInt(text.length());

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import network.mycelium.ram.GuestDisk.Changes;
 import network.mycelium.ram.GuestDisk.Range;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -217,7 +217,7 @@ class DiskServerTest {
 
     @Test
     void clients_that_send_anything_hurt_nobody() throws Exception {
-        var random = new Random(Seeds.seed("DiskServerTest"));
+        var random = new Random(Seeds.first());
         try (Client good = new Client().ready()) {
             for (int i = 0; i < 300; i++) {
                 byte[] junk = new byte[random.nextInt(1, 2000)];

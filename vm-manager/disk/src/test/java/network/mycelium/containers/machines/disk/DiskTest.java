@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import network.mycelium.ram.GuestDisk.Changes;
 import network.mycelium.ram.GuestDisk.Range;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class DiskTest {
     @TempDir
     Path folder;
 
-    private final Random random = new Random(Seeds.seed("DiskTest"));
+    private final Random random = new Random(Seeds.first());
     private Path image;
     private final byte[] expected = new byte[BYTES];
 

@@ -9,13 +9,13 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ImageMessagesTest {
     private static final Schema SCHEMA = Schema.of("mycelium/containers/v1/images.proto");
 
-    private final Random random = new Random(Seeds.seed("image messages"));
+    private final Random random = new Random(Seeds.first());
 
     @Test
     void requests_follow_their_schema() throws Exception {

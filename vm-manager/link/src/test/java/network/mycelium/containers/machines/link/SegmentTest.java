@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
-import network.mycelium.testkit.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class SegmentTest {
@@ -119,7 +119,7 @@ class SegmentTest {
 
     @Test
     void anything_may_come() {
-        var random = new Random(Seeds.seed("SegmentTest"));
+        var random = new Random(Seeds.first());
         for (int i = 0; i < 100_000; i++) {
             byte[] frame = new byte[random.nextInt(400)];
             random.nextBytes(frame);

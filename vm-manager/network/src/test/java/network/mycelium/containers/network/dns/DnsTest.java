@@ -19,7 +19,7 @@ import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.network.ServicePort.Protocol;
 import network.mycelium.containers.network.ServiceView;
-import network.mycelium.simulation.Seeds;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,19 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import network.mycelium.identity.core.wire.Hash;
+import network.mycelium.testing.PublicFiles;
 import org.junit.jupiter.api.Test;
 
 class RecoveryCodeTest {
     private static List<String> vectors() throws IOException {
-        try (var in = RecoveryCodeTest.class.getResourceAsStream("/network/mycelium/identity/core/bip39.tsv")) {
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .toList();
-        }
+        return Files.readAllLines(PublicFiles.path("bip39/english-24.tsv"));
     }
 
     @Test
@@ -42,8 +40,8 @@ class RecoveryCodeTest {
     }
 
     @Test
-    void case_and_spaces_do_not_matter() throws IOException {
-        String words = vectors().getFirst().split("\t")[1];
+    void case_and_spaces_do_not_matter() {
+        String words = RecoveryCode.of(new byte[32]).words();
         String typed = "\n  " + words.toUpperCase(java.util.Locale.ROOT).replace(" ", "  \n");
         assertThat(RecoveryCode.parse(typed).words()).isEqualTo(words);
     }

@@ -27,15 +27,16 @@ import network.mycelium.schemas.Canonical;
 import network.mycelium.schemas.FieldNames;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class SeedDocumentTest {
     private static final Schema SCHEMA = Schema.of("mycelium/identity/v1/seed.proto");
-    private static final int ROUNDS = Integer.getInteger("mutations", 3_000);
+    private static final int ROUNDS = Seeds.rounds("mutations", 3_000);
     private static final Hash NETWORK = hash("network");
     private static final Pin CHARTER = new Pin(2, hash("binding"));
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
 
     private static Hash hash(String of) {

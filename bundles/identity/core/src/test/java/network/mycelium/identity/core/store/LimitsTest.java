@@ -29,6 +29,7 @@ import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.SigningInput;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class LimitsTest {
@@ -60,7 +61,7 @@ class LimitsTest {
                 .sorted(Comparator.comparing(Register::hash))
                 .limit(Limits.OTHERS)
                 .toList());
-        long seed = Long.getLong("seed", 7);
+        long seed = Seeds.first();
         for (int order = 0; order < 5; order++) {
             Collections.shuffle(all, new Random(seed + order));
             var one = new DocumentStore(genesis, Stubs.CHECK);

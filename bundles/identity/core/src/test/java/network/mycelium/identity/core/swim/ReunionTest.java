@@ -27,7 +27,7 @@ class ReunionTest {
     @Test
     void in_a_small_network_every_member_dials() {
         assertThat(dials(3, 2)).isEqualTo(3);
-        assertThat(Reunion.isDue(0, 2, new Random())).isTrue();
+        assertThat(Reunion.isDue(0, 2, new Random(1))).isTrue();
     }
 
     @Test

@@ -12,6 +12,7 @@ import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.simulation.Links;
 import network.mycelium.simulation.Links.Conditions;
 import network.mycelium.simulation.Simulation;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// What members see of each other when there are many of them. `-Psoak` for ten thousand and an hour.
@@ -22,8 +23,7 @@ class SwimSimulationTest {
     private static final Duration BETWEEN_PAUSES = Duration.ofMinutes(Math.min(MINUTES, 10));
 
     private static SwimNetwork network(int nodes) {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var simulation = new Simulation(seed);
         var network = new SwimNetwork(simulation, new Links(simulation, Conditions.INTERNET), nodes);
         network.introduceAll();

@@ -8,6 +8,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class AuditMessagesTest {
@@ -15,7 +16,7 @@ class AuditMessagesTest {
 
     @Test
     void heads_follow_their_schema() throws Exception {
-        var random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+        var random = new Random(Seeds.first());
         var messages = new RandomMessages(random)
                 .where("AuditHead.number", RandomMessages.numbers(1, Long.MAX_VALUE - 1))
                 .where("AuditHead.hash", RandomMessages.bytes(32));

@@ -11,13 +11,14 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ExchangeMessagesTest {
     private static final Schema MEMBERSHIP = Schema.of("mycelium/identity/v1/membership.proto");
     private static final Schema STATEMENTS = Schema.of("mycelium/identity/v1/statements.proto");
 
-    private final Random random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+    private final Random random = new Random(Seeds.first());
 
     @Test
     void messages_follow_their_schemas() throws Exception {

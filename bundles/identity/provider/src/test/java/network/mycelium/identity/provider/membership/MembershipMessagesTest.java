@@ -21,6 +21,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class MembershipMessagesTest {
@@ -33,7 +34,7 @@ class MembershipMessagesTest {
     private static final Envelopes ALICE = Keys.envelopes(1);
     private static final Envelopes BOB = Keys.envelopes(2);
 
-    private final Random random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+    private final Random random = new Random(Seeds.first());
 
     private static byte[] nonce(int of) {
         byte[] nonce = new byte[Hello.NONCE];

@@ -23,6 +23,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class SwimMessagesTest {
@@ -59,7 +60,7 @@ class SwimMessagesTest {
     @Test
     void messages_of_each_kind_follow_their_schema() throws Exception {
         assertThat(SCHEMA.objections()).isEmpty();
-        var random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+        var random = new Random(Seeds.first());
         compare(random, Set.of("sum", "audit_head"));
         compare(random, Set.of("alive", "suspected"));
         compare(random, Set.of("want", "want_suspected"));
@@ -71,7 +72,7 @@ class SwimMessagesTest {
 
     @Test
     void what_a_member_tells_follows_its_schema() throws Exception {
-        var random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+        var random = new Random(Seeds.first());
         Comparisons.check(
                 SCHEMA.message("Told"),
                 new RandomMessages(random)

@@ -18,6 +18,7 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class SealedMessagesTest {
@@ -26,7 +27,7 @@ class SealedMessagesTest {
             Hash.sha256("network".getBytes(StandardCharsets.UTF_8)).bytes();
     private static final PeerId BOB = Keys.envelopes(2).self();
 
-    private final Random random = new Random(Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime())));
+    private final Random random = new Random(Seeds.first());
 
     @Test
     void messages_follow_their_schemas() throws Exception {

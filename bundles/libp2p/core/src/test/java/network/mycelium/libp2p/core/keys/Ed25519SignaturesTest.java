@@ -8,6 +8,7 @@ import java.security.Security;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.Stream;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,12 +60,12 @@ class Ed25519SignaturesTest {
     @ParameterizedTest
     @MethodSource("algorithms")
     void what_strangers_send_verifies_only_if_it_is_right(Ed25519Algorithm algorithm) {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] secret = new byte[NodeKey.SEED_SIZE];
         random.nextBytes(secret);
         byte[] key = new NodeKey(secret).publicKey().data();
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < Seeds.rounds(500); i++) {
             byte[] message = new byte[random.nextInt(1, 300)];
             random.nextBytes(message);
             byte[] signature = algorithm.sign(secret, key, message);

@@ -14,6 +14,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,8 +154,7 @@ class NoiseTest {
 
     @Test
     void any_changed_handshake_fails_and_in_no_other_way() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var chance = new Random(seed);
         NodeKey left = key();
         NodeKey right = key();

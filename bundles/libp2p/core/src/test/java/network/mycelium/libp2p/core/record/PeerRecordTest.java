@@ -10,6 +10,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.keys.PublicKey;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class PeerRecordTest {
@@ -53,8 +54,7 @@ class PeerRecordTest {
 
     @Test
     void any_changed_byte_is_refused() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = new PeerRecord(key.peerId(), 7, List.of(Multiaddr.parse("/ip4/1.2.3.4/tcp/5"))).seal(key);
         for (int i = 0; i < 5000; i++) {

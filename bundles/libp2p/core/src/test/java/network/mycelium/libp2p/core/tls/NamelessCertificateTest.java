@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Random;
 import network.mycelium.libp2p.core.der.Der;
 import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,12 +68,13 @@ class NamelessCertificateTest {
     /// What is outside of what was signed may be written in more than one way, such as the name of the algorithm.
     @Test
     void with_any_signed_bit_flipped_it_proves_nothing() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] good = encoded(NO_NAME);
         byte[] signed = NamelessCertificate.read(good, java).getTBSCertificate();
         int refused = 0;
-        for (int i = 0; i < 5_000; i++) {
+        int rounds = Seeds.rounds(5_000);
+        for (int i = 0; i < rounds; i++) {
             byte[] bytes = good.clone();
             int at = random.nextInt(bytes.length);
             bytes[at] ^= (byte) (1 << random.nextInt(8));
@@ -86,6 +88,6 @@ class NamelessCertificateTest {
                 refused++;
             }
         }
-        assertThat(refused).isGreaterThan(4_500);
+        assertThat(refused).isGreaterThan(rounds * 9 / 10);
     }
 }

@@ -12,12 +12,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class ProtoReaderTest {
     private static final int ROUNDS = 20_000;
 
-    private final long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
 
     private static byte[] hex(String text) {

@@ -38,6 +38,7 @@ import network.mycelium.libp2p.hostile.DeafGossipPeer;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -383,7 +384,7 @@ class GossipServiceTest {
         double calm = millis(one, two, "calm")[99];
 
         flooder.swarm.connect(two.swarm.id(), two.swarm.addresses());
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         var over = new AtomicBoolean();
         var sent = new AtomicLong();
@@ -420,8 +421,7 @@ class GossipServiceTest {
 
     @Test
     void mutated_rpcs_are_refused_or_read_and_nothing_else() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] keySeed = new byte[32];
         Rpc rpc = Rpc.parse(new byte[0]);

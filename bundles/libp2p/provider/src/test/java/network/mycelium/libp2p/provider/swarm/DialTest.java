@@ -20,6 +20,7 @@ import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.provider.connections.Settings;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -96,8 +97,7 @@ class DialTest {
 
     @Test
     void dials_interrupted_at_any_moment_leak_nothing() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         try (var two = new TwoSwarms()) {
             for (int i = 0; i < 200; i++) {

@@ -22,6 +22,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.protocols.Perf;
 import network.mycelium.libp2p.provider.protocols.Ping;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -75,8 +76,7 @@ class HostilePeerTest {
 
     @Test
     void random_bytes_instead_of_a_handshake_end_the_connection_alone() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         try (var two = new TwoSwarms()) {
             two.connect();

@@ -8,6 +8,7 @@ import java.util.Random;
 import network.mycelium.libp2p.provider.channel.Wire;
 import network.mycelium.libp2p.provider.limits.Limits;
 import network.mycelium.libp2p.provider.limits.Scope;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,10 +55,9 @@ class YamuxFuzzTest {
     @Test
     @Timeout(300)
     void frames_of_any_kind_end_the_session_at_worst_and_hold_nothing() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int round = 0; round < 20_000; round++) {
+        for (int round = 0; round < Seeds.rounds(20_000); round++) {
             byte[] bytes = new byte[Frame.HEADER * 20];
             for (int i = 0; i < 20; i++) {
                 int length = random.nextInt(3) == 0 ? random.nextInt() : random.nextInt(Frame.HEADER * 4);

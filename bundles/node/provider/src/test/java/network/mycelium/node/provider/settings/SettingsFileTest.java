@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class SettingsFileTest {
@@ -92,7 +93,7 @@ class SettingsFileTest {
 
     @Test
     void any_value_is_read_as_it_was_written() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         Random random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
             String value = random.ints(random.nextInt(12), 0, 7)
@@ -106,7 +107,7 @@ class SettingsFileTest {
 
     @Test
     void any_bytes_are_read_and_a_change_touches_no_other_line() {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         Random random = new Random(seed);
         String alphabet = "ab=#\"\n\r \u0000\u00ff\u00c3";
         for (int i = 0; i < 2_000; i++) {

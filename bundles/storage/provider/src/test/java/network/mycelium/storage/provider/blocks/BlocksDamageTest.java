@@ -16,6 +16,7 @@ import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.disk.Damages;
 import network.mycelium.storage.provider.disk.PowerDisk;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,10 +97,9 @@ class BlocksDamageTest {
 
     @Test
     void a_damaged_or_lost_index_is_made_anew() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int round = 0; round < Integer.getInteger("damages", 200) / 2; round++) {
+        for (int round = 0; round < Seeds.rounds("damages", 200) / 2; round++) {
             byte[] bytes = goodIndex.clone();
             if (round % 4 == 0) {
                 bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
@@ -163,10 +163,9 @@ class BlocksDamageTest {
 
     @Test
     void whatever_the_bytes_are_it_opens_and_gives_no_wrong_block() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int round = 0; round < Integer.getInteger("damages", 200); round++) {
+        for (int round = 0; round < Seeds.rounds("damages", 200); round++) {
             PowerDisk disk = good.copy();
             String where = "seed %d round %d".formatted(seed, round);
             for (int n = random.nextInt(3); n >= 0; n--) {

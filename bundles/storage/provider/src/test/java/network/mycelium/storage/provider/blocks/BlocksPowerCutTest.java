@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.disk.PowerDisk;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// is left is the newest one, one of before, or none. All that was synced and not removed is there, and nothing
 /// that was removed.
 class BlocksPowerCutTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 1);
+    private static final int SEEDS = Seeds.rounds("seeds", 1);
 
     @TempDir
     Path temp;
@@ -179,8 +180,7 @@ class BlocksPowerCutTest {
 
     @Test
     void after_a_cut_at_each_call_all_that_was_synced_is_there_and_nothing_removed() throws Exception {
-        long base = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()) % 1_000_000);
-        System.out.println("seed " + base);
+        long base = Seeds.first();
         var random = new Random(base);
         for (long seed = base; seed < base + SEEDS; seed++) {
             for (long calls = 0; calls < 260; calls += 1 + random.nextInt(5)) {

@@ -12,6 +12,7 @@ import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.disk.Damages;
 import network.mycelium.storage.provider.disk.PowerDisk;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -208,10 +209,9 @@ class LogDamageTest {
 
     @Test
     void whatever_the_bytes_are_it_opens_or_says_why_not() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("seed " + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
-        for (int round = 0; round < Integer.getInteger("damages", 2000); round++) {
+        for (int round = 0; round < Seeds.rounds("damages", 2000); round++) {
             PowerDisk disk = good.copy();
             for (int n = random.nextInt(3); n >= 0; n--) {
                 damage(disk, random);

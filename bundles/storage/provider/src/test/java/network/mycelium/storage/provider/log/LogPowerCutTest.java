@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Random;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.disk.PowerDisk;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /// The power goes after each call to the disk, and what was not synced is lost in every mixture: all that was
 /// acknowledged is there, without a gap, and nothing else but what was under way.
 class LogPowerCutTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 3);
+    private static final int SEEDS = Seeds.rounds("seeds", 3);
 
     /// What must be there, and what may be, after a cut.
     private static final class Model {
@@ -120,8 +121,7 @@ class LogPowerCutTest {
 
     @Test
     void after_a_cut_at_each_call_all_that_was_acknowledged_is_there() throws Exception {
-        long base = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()) % 1_000_000);
-        System.out.println("seed " + base);
+        long base = Seeds.first();
         for (long seed = base; seed < base + SEEDS; seed++) {
             for (long calls = 0; calls < 200; calls++) {
                 run(seed, calls);
@@ -132,8 +132,7 @@ class LogPowerCutTest {
     /// The end of a test with a cut is a second cut, while the log is being repaired.
     @Test
     void a_second_cut_while_it_is_opened_costs_nothing() throws Exception {
-        long base = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()) % 1_000_000);
-        System.out.println("seed " + base);
+        long base = Seeds.first();
         for (long seed = base; seed < base + 15L * SEEDS; seed++) {
             var random = new Random(seed);
             var disk = new PowerDisk();

@@ -14,13 +14,14 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.Log;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a process was told to be on the disk is there after the process was killed, at whatever point: while it opens
 /// its stores, while several threads write, or while a file ends and the next one begins.
 class KilledProcessTest {
-    private static final int KILLS = Integer.getInteger("kills", 5);
+    private static final int KILLS = Seeds.rounds("kills", 5);
     /// After so many a new process begins with empty stores.
     private static final int KILLS_OF_STORES = 10;
 
@@ -90,8 +91,7 @@ class KilledProcessTest {
 
     @Test
     void a_killed_process_loses_nothing_that_was_acknowledged_and_its_stores_open() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
-        System.out.println("KilledProcessTest: replay with -Dseed=" + seed);
+        long seed = Seeds.first();
         var random = new Random(seed);
         List<String> acknowledged = new ArrayList<>();
         Path folder = temp;

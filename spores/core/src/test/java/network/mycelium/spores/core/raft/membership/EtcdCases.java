@@ -1,12 +1,11 @@
 package network.mycelium.spores.core.raft.membership;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import network.mycelium.testing.PublicFiles;
 
 /// Reads etcd's data files: a command with its input, `----`, and what it gives, up to an empty line.
 final class EtcdCases {
@@ -29,10 +28,7 @@ final class EtcdCases {
     private EtcdCases() {}
 
     static List<Case> read(String file) throws IOException {
-        List<String> lines;
-        try (InputStream in = EtcdCases.class.getResourceAsStream("/etcd-raft/" + file)) {
-            lines = new String(in.readAllBytes(), UTF_8).lines().toList();
-        }
+        List<String> lines = Files.readAllLines(PublicFiles.path("etcd-raft/" + file));
         List<Case> cases = new ArrayList<>();
         for (int at = 0; at < lines.size(); at++) {
             if (lines.get(at).isBlank() || lines.get(at).startsWith("#")) {

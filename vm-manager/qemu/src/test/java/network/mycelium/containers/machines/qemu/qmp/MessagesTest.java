@@ -10,10 +10,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
-    private static final int ROUNDS = Integer.getInteger("mutations", 20_000);
+    private static final int ROUNDS = Seeds.rounds("mutations", 20_000);
     private static final String TALK = """
             {"QMP": {"version": {"qemu": {"micro": 22, "minor": 2, "major": 7}}, "capabilities": ["oob"]}}
             {"return": {"status": "running", "singlestep": false, "running": true}, "id": 1}
@@ -51,7 +52,7 @@ class MessagesTest {
 
     @Test
     void damaged_messages_are_refused_in_words() throws Exception {
-        long seed = Long.getLong("seed", Long.getLong("seeds.from", System.nanoTime()));
+        long seed = Seeds.first();
         var random = new Random(seed);
         byte[] whole = TALK.getBytes(StandardCharsets.UTF_8);
         int refused = 0;
