@@ -49,7 +49,8 @@ final class Follower implements Role {
 
     @Override
     public void lost(String member) {
-        if (member.equals(leader) && replica.leaderLost()) {
+        if (member.equals(leader)) {
+            replica.leaderLost();
             deadline = replica.soon();
         }
     }

@@ -25,7 +25,6 @@ final class Leader implements Role {
     private long uncommitted;
     private String successor = "";
     private long transferEnds;
-    private boolean transferred;
 
     Leader(Replica replica) {
         this.replica = replica;
@@ -163,19 +162,11 @@ final class Leader implements Role {
 
     Answer read(long id) {
         long index = Math.max(replica.commit(), firstIndex);
-        if (replica.config.leases() && !transferred && index <= replica.commit() && replica.now() < leaseEnds()) {
-            replica.output.readable(id);
-        } else if (reads.size() < MAX_READS) {
-            reads.add(id, index);
-        } else {
+        if (reads.size() >= MAX_READS) {
             return new Refused(Reason.BUSY, MAX_READS + " reads wait already");
         }
+        reads.add(id, index);
         return new Accepted(index, replica.term());
-    }
-
-    /// A tenth is for clocks that run faster than this one.
-    private long leaseEnds() {
-        return reads.confirmedSent() + replica.electionMillis() * 9 / 10;
     }
 
     Answer change(List<Change> changes) {
@@ -224,10 +215,9 @@ final class Leader implements Role {
         return new Accepted(replica.log.last(), replica.term());
     }
 
-    /// Once the successor has all, it need not wait for silence. Leases end here for good: the message may arrive late.
+    /// Once the successor has all, it need not wait for silence.
     private void handOver() {
         if (!successor.isEmpty() && replication.match(successor) == replica.log.last()) {
-            transferred = true;
             replica.output.send(successor, new TimeoutNow(replica.term()));
             successor = "";
         }

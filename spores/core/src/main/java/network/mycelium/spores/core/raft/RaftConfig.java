@@ -12,8 +12,6 @@ import java.time.Duration;
 /// @param uncommittedBytes entries that wait for a majority, or for the leader's disk; more are refused
 /// @param trailingEntries entries kept behind a snapshot for followers that are late
 /// @param chunkBytes of a snapshot in one message
-/// @param leases whether a leader answers reads without asking a majority. Only where no clock runs faster than another
-///     by a tenth, and none jumps; else reads may be old
 public record RaftConfig(
         Duration heartbeat,
         Duration electionTimeout,
@@ -21,10 +19,9 @@ public record RaftConfig(
         int window,
         int uncommittedBytes,
         int trailingEntries,
-        int chunkBytes,
-        boolean leases) {
+        int chunkBytes) {
     public static final RaftConfig DEFAULT = new RaftConfig(
-            Duration.ofMillis(250), Duration.ofMillis(750), 256 << 10, 32, 32 << 20, 5_000, 256 << 10, false);
+            Duration.ofMillis(250), Duration.ofMillis(750), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     public RaftConfig {
         if (heartbeat.toMillis() < 1 || electionTimeout.compareTo(heartbeat.multipliedBy(2)) < 0) {
@@ -33,8 +30,4 @@ public record RaftConfig(
         }
     }
 
-    public RaftConfig withLeases() {
-        return new RaftConfig(
-                heartbeat, electionTimeout, batchBytes, window, uncommittedBytes, trailingEntries, chunkBytes, true);
-    }
 }

@@ -34,9 +34,7 @@ final class Replica {
         this.output = output;
         this.random = random;
         this.now = now;
-        // With leases, a node that starts may have heard a leader just before.
-        this.leaderHeard =
-                config.leases() ? now : now - config.electionTimeout().toMillis();
+        this.leaderHeard = now - config.electionTimeout().toMillis();
         this.journal = new Journal(output);
         this.ballot = state.ballot();
         this.snapshot = state.snapshot();
@@ -71,9 +69,7 @@ final class Replica {
         return now + wait + random.nextLong(wait);
     }
 
-    /// Whether a leader was heard so lately that nobody else gets a vote (thesis, section 4.2.3). It holds across
-    /// terms:
-    /// the leader may answer reads by its lease.
+    /// Whether a leader was heard so lately that nobody else gets a vote (thesis, section 4.2.3).
     boolean hasLiveLeader() {
         return role instanceof Leader || now < leaderHeard + electionMillis();
     }
@@ -83,17 +79,10 @@ final class Replica {
         hurryUntil = 0;
     }
 
-    /// The leader may be dead, so others may have this node's vote. Not where it answers reads by its lease: it may
-    /// live
-    /// all the same.
-    ///
-    /// @return whether that is so
-    boolean leaderLost() {
-        if (!config.leases()) {
-            leaderHeard = now - electionMillis();
-            hurryUntil = now + electionMillis();
-        }
-        return !config.leases();
+    /// The leader may be dead, so others may have this node's vote.
+    void leaderLost() {
+        leaderHeard = now - electionMillis();
+        hurryUntil = now + electionMillis();
     }
 
     /// When to stand for election if others do, too: not all in the same moment.

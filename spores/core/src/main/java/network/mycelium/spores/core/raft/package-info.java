@@ -33,8 +33,6 @@
 /// - Heartbeats are messages of their own, so that a slow disk costs no leader its place.
 /// - Several voters may change at once; the joint configuration ends by itself (section 4.3 leaves that to a second
 /// call).
-/// - A lease ends for good when the leadership was offered to another node, whose message may come late (section
-/// 6.4.1).
 /// - A pre-vote goes before every election but one that the leader asked for.
 ///
 /// Nothing here knows a clock, a thread, a disk or a socket: [network.mycelium.spores.core.raft.Raft] is told what

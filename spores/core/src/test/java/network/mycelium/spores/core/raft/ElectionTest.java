@@ -93,25 +93,6 @@ class ElectionTest {
     }
 
     @Test
-    void a_leader_with_a_lease_is_protected_though_its_connection_broke() {
-        node = world.node(Recorder.CONFIG.withLeases(), THREE, 1, 1, 2);
-        world.receive(node, "b", new Heartbeat(2, 0, 1));
-        long silence = node.deadline();
-        node.lost("b", world.now);
-        world.take();
-        world.receive(node, "c", request(3, 3, 2));
-        assertThat(world.take()).isEmpty();
-        assertThat(node.deadline()).isEqualTo(silence);
-    }
-
-    @Test
-    void with_leases_a_node_that_starts_protects_a_leader_that_it_may_have_heard() {
-        node = world.node(Recorder.CONFIG.withLeases(), THREE, 1);
-        world.receive(node, "b", request(3, 9, 9));
-        assertThat(world.take()).isEmpty();
-    }
-
-    @Test
     void an_old_leader_and_an_old_candidate_learn_the_term() {
         world.receive(node, "b", new Heartbeat(1, 0, 1));
         world.receive(node, "c", new VoteRequest(1, 9, 1, true, false));

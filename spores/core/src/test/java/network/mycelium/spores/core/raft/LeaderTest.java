@@ -46,7 +46,7 @@ class LeaderTest {
 
     @Test
     void it_begins_with_an_entry_of_its_term_however_much_waits() {
-        var tight = new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 100, 4, 1, 10, 10, false);
+        var tight = new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 100, 4, 1, 10, 10);
         lead(tight, THREE, 1, 1, 1);
         assertThat(world.take(Append.class)).hasSize(2).allMatch(a -> a.previousIndex() == 3);
         assertThat(node.propose(new byte[10]))
@@ -79,7 +79,7 @@ class LeaderTest {
 
     @Test
     void commands_that_come_together_go_out_together_within_the_window() {
-        lead(new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 200, 2, 9_999, 10, 10, false), THREE);
+        lead(new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 200, 2, 9_999, 10, 10), THREE);
         acknowledge("b", 1);
         world.take();
         for (int i = 0; i < 20; i++) {
@@ -160,25 +160,8 @@ class LeaderTest {
     }
 
     @Test
-    void a_lease_answers_reads_at_once_until_it_ends_or_the_leadership_is_offered() {
-        lead(Recorder.CONFIG.withLeases(), THREE);
-        world.sync(node);
-        acknowledge("b", 1);
-        world.wake(node);
-        answerHeartbeats("b");
-        node.read(1, world.now);
-        assertThat(world.readable).containsExactly(1L);
-        node.read(2, world.now + 700);
-        assertThat(world.readable).containsExactly(1L);
-        node.transfer("b", world.now);
-        node.flush();
-        node.read(3, world.now);
-        assertThat(world.readable).containsExactly(1L);
-    }
-
-    @Test
     void a_follower_that_is_too_late_gets_a_snapshot_and_then_the_rest() {
-        lead(new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 99, 4, 999, 0, 3, false), THREE, 1, 1, 1);
+        lead(new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 99, 4, 999, 0, 3), THREE, 1, 1, 1);
         world.sync(node);
         acknowledge("b", 4);
         node.compact(4, new byte[] {1, 2, 3, 4});
@@ -265,7 +248,7 @@ class LeaderTest {
 
     @Test
     void it_takes_no_more_than_its_own_disk_can_follow_even_if_the_others_commit() {
-        lead(new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 100, 40, 1_000, 10, 10, false), THREE);
+        lead(new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(250), 100, 40, 1_000, 10, 10), THREE);
         world.sync(node);
         acknowledge("b", 1);
         acknowledge("c", 1);

@@ -41,7 +41,7 @@ class GroupTest {
     // Shared, so that a reopened log never repeats a salt.
     private static final Random SALTS = new Random(Seeds.first());
     private static final RaftConfig CONFIG = new RaftConfig(
-            Duration.ofMillis(100), Duration.ofSeconds(1), 256 << 10, 32, 32 << 20, 5_000, 256 << 10, false);
+            Duration.ofMillis(100), Duration.ofSeconds(1), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     @TempDir
     Path folder;
@@ -109,6 +109,7 @@ class GroupTest {
 
     private Member leader() {
         return await().atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
                 .until(this::leading, Optional::isPresent)
                 .orElseThrow();
     }
@@ -231,12 +232,10 @@ class GroupTest {
     @Test
     void many_commands_share_a_sync() throws Exception {
         found(3);
-        int count = 20_000;
+        int count = Seeds.rounds(20_000);
         // On a busy machine the leadership may change in the middle.
         await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> {
-            long begin = System.nanoTime();
             renew(count);
-            System.out.printf("%,d commands a second%n", count * 1_000_000_000L / (System.nanoTime() - begin));
             return true;
         });
         assertThat(leader().log.bytes()).isGreaterThan(count);

@@ -30,7 +30,7 @@ public final class TestGroup implements AutoCloseable {
     // Shared, so that a reopened log never repeats a salt.
     private static final Random SALTS = new Random(Seeds.first());
     private static final RaftConfig CONFIG = new RaftConfig(
-            Duration.ofMillis(50), Duration.ofMillis(300), 256 << 10, 32, 32 << 20, 5_000, 256 << 10, false);
+            Duration.ofMillis(50), Duration.ofMillis(300), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     private record Member(Group group, SegmentedLog log) {}
 
@@ -89,6 +89,7 @@ public final class TestGroup implements AutoCloseable {
 
     public int leader() {
         return await().atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
                 .until(this::leading, Optional::isPresent)
                 .orElseThrow();
     }

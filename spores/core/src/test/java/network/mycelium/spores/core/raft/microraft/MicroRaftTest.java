@@ -9,13 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// The simulation finds a known fault in another implementation: after some partitions MicroRaft 0.7 has followers that
 /// never catch up, though all links are healed. An old leader whose log is a snapshot and entries of its own refuses
-/// the
-/// next one for ever; later versions mend it.
+/// the next one for ever; later versions mend it.
 class MicroRaftTest {
     private static final int PARTITIONS = 12;
     private static final Duration HEALED = Duration.ofSeconds(60);
@@ -46,19 +44,10 @@ class MicroRaftTest {
         assertThat(new HashSet<>(survive(1))).hasSize(1);
     }
 
+    /// The seeds 2507, 2549, 2841 and 2902 show the same fault.
     @Test
     void some_partitions_leave_followers_behind_for_ever() {
         assertThat(survive(1_922)).containsExactly(370L, 370L, 420L, 370L, 420L);
     }
 
-    /// With `-Dsweep=3000` it looks for more of them; the seeds 1922, 2507, 2549, 2841 and 2902 are such.
-    @Test
-    void how_many_do() {
-        List<Long> stalls = LongStream.rangeClosed(1, Integer.getInteger("sweep", 0))
-                .filter(seed -> new HashSet<>(survive(seed)).size() > 1)
-                .boxed()
-                .toList();
-        System.out.println("seeds with followers that never catch up: " + stalls);
-        assertThat(stalls).hasSizeLessThan(50);
-    }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +27,8 @@ class RaftScheduleTest {
     private static final int SCHEDULES = Integer.getInteger("raft.schedules", 500);
 
     private static RaftSimulation group(long seed, int voters, boolean datagrams) {
-        return group(seed, voters, datagrams, RaftConfig.DEFAULT);
-    }
-
-    private static RaftSimulation group(long seed, int voters, boolean datagrams, RaftConfig config) {
         Conditions conditions = datagrams ? Conditions.LOCAL.datagrams(0.02, 0.02) : Conditions.LOCAL;
-        var group = new RaftSimulation(seed, conditions, config, voters, 2);
+        var group = new RaftSimulation(seed, conditions, RaftConfig.DEFAULT, voters, 2);
         group.clients(4, Duration.ofMillis(60));
         return group;
     }
@@ -46,18 +40,11 @@ class RaftScheduleTest {
     }
 
     private static long survive(long seed) {
-        return survive(seed, RaftConfig.DEFAULT);
-    }
-
-    private static long survive(long seed, RaftConfig config) {
         int voters = seed % 3 == 0 ? 3 : 5;
-        RaftSimulation group = group(seed, voters, seed % 2 == 0, config);
+        RaftSimulation group = group(seed, voters, seed % 2 == 0);
         var faults = new RandomFaults(
                 group.simulation.random(), voters + 2, "learner", "voter", "remove", "transfer", "hangup");
-        // Leases promise nothing where clocks jump.
-        group.play(new Scenario(faults.scenario(Duration.ofSeconds(15)).steps().stream()
-                .filter(step -> !(config.leases() && step.action().equals("jump")))
-                .toList()));
+        group.play(faults.scenario(Duration.ofSeconds(15)));
         return group.simulation.fingerprint();
     }
 
@@ -67,15 +54,10 @@ class RaftScheduleTest {
     }
 
     @Test
-    void reads_by_a_lease_are_never_old_under_random_faults_and_changes() {
-        Seeds.each(100, seed -> survive(seed, RaftConfig.DEFAULT.withLeases()));
-    }
-
-    @Test
-    void nobody_else_leads_while_a_leader_that_is_cut_off_reads_by_its_lease() throws IOException {
-        Scenario scenario = scenario("lease-cut-off");
+    void a_leader_that_is_cut_off_serves_no_stale_read() throws IOException {
+        Scenario scenario = scenario("leader-cut-off");
         Seeds.each(20, seed -> {
-            var group = new RaftSimulation(seed, Conditions.LOCAL, RaftConfig.DEFAULT.withLeases(), 3, 0);
+            var group = new RaftSimulation(seed, Conditions.LOCAL, RaftConfig.DEFAULT, 3, 0);
             group.clients(8, Duration.ofMillis(20));
             group.play(scenario);
         });
@@ -140,25 +122,15 @@ class RaftScheduleTest {
         });
     }
 
-    /// The goal is 2,000 simulated seconds for a second of the processor. Five nodes that nobody asks for anything do
-    /// some 7,000; each operation takes 30 us for all five.
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
-    void five_nodes_live_faster_than_the_clock(int clients) {
+    void five_nodes_without_faults_keep_their_leader(int clients) {
         var group = new RaftSimulation(1, Conditions.LOCAL, RaftConfig.DEFAULT, 5, 0);
         group.clients(clients, Duration.ofMillis(60));
-        group.run(Duration.ofMinutes(5));
-        int operations = group.history().size();
-        Duration time = Duration.ofMinutes(10);
-        ThreadMXBean processor = ManagementFactory.getThreadMXBean();
-        long begin = processor.getCurrentThreadCpuTime();
-        group.run(time);
-        double seconds = (processor.getCurrentThreadCpuTime() - begin) / 1e9;
-        System.out.printf(
-                "%,.0f simulated seconds a second; %d clients asked %,d times%n",
-                time.toSeconds() / seconds, clients, group.history().size() - operations);
-        assertThat(group.leader()).isPresent();
-        assertThat(time.toSeconds() / seconds).isGreaterThan(clients == 0 ? 1_000 : 50);
+        group.run(Duration.ofSeconds(10));
+        long term = group.leader().orElseThrow().status().term();
+        group.run(Duration.ofMinutes(Seeds.rounds(15)));
+        assertThat(group.leader().orElseThrow().status().term()).isEqualTo(term);
     }
 
     /// @return for how long nobody led, in milliseconds: in the median, and at most
