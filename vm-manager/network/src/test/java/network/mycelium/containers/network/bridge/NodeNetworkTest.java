@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import network.mycelium.testkit.hosts.Laboratory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,20 +24,22 @@ class NodeNetworkTest {
 
     private final String lab = "test-" + ProcessHandle.current().pid();
     private final Tools tools = new Tools(List.of("nsenter", "--net=/run/netns/" + lab));
+    private boolean made;
 
     @BeforeEach
-    void begin() {
-        try {
-            MACHINE.ip("netns", "add", lab);
-            tools.nft("");
-        } catch (IOException e) {
-            assumeTrue(false, "No network can be made here: " + e.getMessage());
-        }
+    void begin() throws IOException {
+        Laboratory.missing().ifPresent(Assumptions::abort);
+        assumeTrue(Files.exists(Path.of("/usr/sbin/nft")), "nftables is missing; scripts/test-needs installs it");
+        MACHINE.ip("netns", "add", lab);
+        made = true;
+        tools.nft("");
     }
 
     @AfterEach
     void end() throws IOException {
-        MACHINE.ip("netns", "del", lab);
+        if (made) {
+            MACHINE.ip("netns", "del", lab);
+        }
     }
 
     private String state() throws IOException {

@@ -22,6 +22,7 @@ import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
 import network.mycelium.containers.machines.link.Tun;
 import network.mycelium.containers.machines.link.Way;
+import network.mycelium.testing.TestGuest;
 import network.mycelium.testkit.hosts.Host;
 import network.mycelium.testkit.hosts.Laboratory;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class RealMachineTest {
     @Test
     void it_goes_on_while_its_node_restarts() throws Exception {
         assumeTrue(Laboratory.missing().isEmpty(), () -> Laboratory.missing().orElse(""));
-        Path guest = guest();
+        Path guest = TestGuest.directory();
         Files.createFile(folder.resolve("image"));
         try (var laboratory = new Laboratory(folder, 1)) {
             Host host = laboratory.host(0);
@@ -90,20 +91,6 @@ class RealMachineTest {
             server.close();
             disk.close();
         }
-    }
-
-    /// The folder that `scripts/guest` makes once on a machine.
-    private static Path guest() throws IOException {
-        Path checkout = Path.of("").toAbsolutePath();
-        while (!Files.exists(checkout.resolve("scripts/guest"))) {
-            checkout = checkout.getParent();
-        }
-        Process process = new ProcessBuilder(checkout.resolve("scripts/guest").toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), US_ASCII).strip();
-        assumeTrue(!said.isEmpty(), "The test guest cannot be made");
-        return Path.of(said);
     }
 
     private Process start(Path guest) throws IOException {

@@ -20,6 +20,7 @@ import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.containers.runtime.log.LogQuery;
 import network.mycelium.containers.runtime.spec.Builder;
+import network.mycelium.testing.TestGuest;
 
 /// Where machines can be tried: a node's folders, and the small test guest.
 public final class Lab implements AutoCloseable {
@@ -54,7 +55,7 @@ public final class Lab implements AutoCloseable {
 
     Machines machines(Runtime runtime, String node, Qemu qemu, Consumer<Builder> shape) throws IOException {
         Path disks = Files.createDirectories(folder.resolve(node + "-disks"));
-        var host = new TestHost(guest(), disks, shape);
+        var host = new TestHost(TestGuest.directory(), disks, shape);
         hosts.add(host);
         return new Machines(runtime, folder.resolve(node + "-m"), qemu, host);
     }
@@ -67,20 +68,6 @@ public final class Lab implements AutoCloseable {
     @Override
     public void close() {
         hosts.forEach(TestHost::close);
-    }
-
-    /// The folder that `scripts/guest` makes once on a machine.
-    private static Path guest() throws IOException {
-        Path script = Path.of("").toAbsolutePath();
-        while (!Files.exists(script.resolve("scripts/guest"))) {
-            script = script.getParent();
-        }
-        Process process = new ProcessBuilder(script.resolve("scripts/guest").toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        assumeTrue(!said.isEmpty(), "The test guest cannot be made");
-        return Path.of(said);
     }
 
     static String said(Machine machine) throws Exception {
