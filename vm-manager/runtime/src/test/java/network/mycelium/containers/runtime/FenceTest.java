@@ -1,20 +1,18 @@
 package network.mycelium.containers.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.containers.runtime.spec.FenceFile;
-import network.mycelium.testkit.AbortedByPauses;
+import network.mycelium.containers.runtime.spec.Mount;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What runs once ends with its fence, whoever is dead or frozen.
@@ -22,8 +20,13 @@ class FenceTest {
     /// Notes the time since the boot, in which fences are counted, again and again.
     private static final String SERVING = "while :; do cat /proc/uptime >>/served/times; sleep 0.02; done";
 
-    /// Between the end of a fence and the last sign of the program, on a busy machine.
-    private static final double LATEST = 0.5;
+    /// How often the program may serve after its fence ended: half a second of its own work. A machine that stalls
+    /// stops the program too, so a count holds where a time does not.
+    private static final int LATE = 25;
+    /// Outlasts any test.
+    private static final Duration LONG = Duration.ofHours(1);
+    /// Longer than the interval at which the guard reads the fence.
+    private static final Duration TERM = Duration.ofSeconds(2);
 
     @TempDir
     Path folder;
@@ -36,17 +39,29 @@ class FenceTest {
     }
 
     @Test
-    @ExtendWith(AbortedByPauses.class)
     void a_container_runs_as_long_as_its_fence_is_renewed() throws Exception {
         var lab = new Lab(folder);
+        Path times = times();
         try (var runtime = lab.runtime()) {
             FenceFile.write(fence, Duration.ZERO);
-            var spec = lab.spec("once", "echo up; sleep 100").fenceFile(fence).build();
+            var spec = lab.spec("once", SERVING)
+                    .fenceFile(fence)
+                    .mounts(List.of(new Mount(times.getParent(), "/served", false, false)))
+                    .build();
             assertThrows(RuntimeFault.class, () -> runtime.start(spec));
 
-            FenceFile.write(fence, Duration.ofSeconds(60));
-            assertTrue(FenceFile.left(fence).toSeconds() > 50);
+            FenceFile.write(fence, LONG);
+            assertTrue(FenceFile.left(fence).toMinutes() > 50);
             Container once = runtime.start(spec);
+            FenceFile.write(fence, TERM);
+            double end = end();
+            Lab.await("half of the term has passed", () -> uptime() > end - 0.9);
+            FenceFile.write(fence, LONG);
+            // A renewal that a stalled machine wrote too late promises nothing.
+            if (uptime() < end) {
+                Lab.await("it serves beyond the first term", () -> servedAfter(times, end) > LATE);
+            }
+
             FenceFile.write(fence, Duration.ofMillis(100));
             once.await();
             assertEquals("its fence ended", once.fault());
@@ -87,7 +102,7 @@ class FenceTest {
     void a_watchdog_that_dies_or_freezes_is_replaced() throws Exception {
         var lab = new Lab(folder);
         try (var runtime = lab.runtime()) {
-            FenceFile.write(fence, Duration.ofSeconds(60));
+            FenceFile.write(fence, LONG);
             runtime.start(lab.spec("once", "sleep 100").fenceFile(fence).build());
             for (String signal : List.of("KILL", "STOP")) {
                 ProcessHandle first = scripts("watch").getFirst();
@@ -107,19 +122,19 @@ class FenceTest {
 
     private void endsInTime(Harm harm) throws Exception {
         var lab = new Lab(folder);
-        Path times = Files.createDirectory(folder.resolve("served")).resolve("times");
-        try (var node = new NodeProcess(lab, "once", SERVING, fence.toString());
-                var pauses = new Pauses()) {
-            Lab.await("it serves", () -> Files.exists(times) && Files.size(times) > 0);
-            Lab.await("it serves beyond the first term", () -> renewed(times));
+        Path times = times();
+        FenceFile.write(fence, LONG);
+        try (var node = new NodeProcess(lab, "once", SERVING, fence.toString())) {
+            Lab.await("it serves", () -> servedAfter(times, 0) > 0);
             harm.to(node);
-            Lab.await("the fence has ended", () -> FenceFile.left(fence).isZero());
+            // The node's last renewal.
+            FenceFile.write(fence, TERM);
             double end = end();
+
             Lab.await("the program has gone", () -> programs().isEmpty());
-            double last = last(times);
-            double latest = LATEST + pauses.longest / 1e9;
-            assertTrue(last < end + latest, "served until " + last + ", and the fence ended at " + end);
-            assertFalse(last < end - 2 * latest, "killed at " + last + " though the fence held until " + end);
+            assertTrue(uptime() >= end, "killed though the fence held until " + end);
+            long late = servedAfter(times, end);
+            assertTrue(late <= LATE, "served " + late + " times after the fence ended");
         }
         try (var runtime = lab.runtime()) {
             Container found = runtime.found().getFirst();
@@ -129,38 +144,24 @@ class FenceTest {
         Lab.await("nothing is left of it", () -> lab.remains().isEmpty());
     }
 
-    /// How long this machine stood still: nobody can kill then.
-    private static final class Pauses implements AutoCloseable {
-        private final Thread thread = Thread.ofPlatform().daemon().start(this::watch);
-        private volatile long longest;
-
-        private void watch() {
-            long last = System.nanoTime();
-            while (!Thread.currentThread().isInterrupted()) {
-                LockSupport.parkNanos(10_000_000);
-                long now = System.nanoTime();
-                longest = Math.max(longest, now - last);
-                last = now;
-            }
-        }
-
-        @Override
-        public void close() {
-            thread.interrupt();
-        }
+    private Path times() throws IOException {
+        return Files.createFile(Files.createDirectory(folder.resolve("served")).resolve("times"));
     }
 
-    private static boolean renewed(Path times) throws Exception {
-        String first = Files.readAllLines(times).getFirst();
-        return last(times) - Double.parseDouble(first.split(" ")[0]) > NodeProcess.TERM.toMillis() / 1000.0;
+    private static long servedAfter(Path times, double moment) throws IOException {
+        return Files.readAllLines(times).stream().filter(line -> seconds(line) > moment).count();
     }
 
-    private static double last(Path times) throws Exception {
-        return Double.parseDouble(Files.readAllLines(times).getLast().split(" ")[0]);
+    private static double uptime() throws IOException {
+        return seconds(Files.readString(Path.of("/proc/uptime")));
+    }
+
+    private static double seconds(String line) {
+        return Double.parseDouble(line.split(" ")[0]);
     }
 
     private double end() throws Exception {
-        return Double.parseDouble(Files.readString(fence).split(" ")[0]) / 100;
+        return seconds(Files.readString(fence)) / 100;
     }
 
     private List<ProcessHandle> programs() {

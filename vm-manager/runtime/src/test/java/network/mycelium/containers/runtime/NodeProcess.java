@@ -4,16 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.BufferedReader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.containers.runtime.spec.FenceFile;
+import java.util.concurrent.CountDownLatch;
 import network.mycelium.containers.runtime.spec.Mount;
 
-/// A node as a process of its own, which can be frozen and killed. It starts one container, and renews its fence if it
-/// has one.
+/// A node as a process of its own, which can be frozen and killed. It starts one container.
 final class NodeProcess implements AutoCloseable {
-    static final Duration TERM = Duration.ofMillis(1500);
     private final Process process;
 
     /// @param fence empty for none
@@ -54,21 +51,12 @@ final class NodeProcess implements AutoCloseable {
     public static void main(String[] args) throws Exception {
         var lab = new Lab(Path.of(args[0]), true);
         var spec = lab.spec(args[1], args[2]);
-        Path fence = Path.of(args[3]);
-        boolean fenced = !args[3].isEmpty();
-        if (fenced) {
-            // A busy machine may take long to start it.
-            FenceFile.write(fence, Duration.ofMinutes(1));
-            spec.fenceFile(fence).mounts(List.of(new Mount(lab.folder.resolve("served"), "/served", false, false)));
+        if (!args[3].isEmpty()) {
+            spec.fenceFile(Path.of(args[3])).mounts(List.of(new Mount(lab.folder.resolve("served"), "/served", false, false)));
         }
         lab.runtime().start(spec.build());
         System.out.println("runs");
-        while (true) {
-            if (fenced) {
-                FenceFile.write(fence, TERM);
-            }
-            // Until it is killed.
-            java.util.concurrent.locks.LockSupport.parkNanos(TERM.toNanos() / 5);
-        }
+        // Until it is killed.
+        new CountDownLatch(1).await();
     }
 }

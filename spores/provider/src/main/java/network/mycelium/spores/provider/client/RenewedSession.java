@@ -56,7 +56,8 @@ final class RenewedSession implements Session {
         ended.complete(null);
     }
 
-    private void renew(Duration patience) throws InterruptedException {
+    /// Renews the session, and does what it owes.
+    void renew(Duration patience) throws InterruptedException {
         try {
             transactions.renew(patience);
             for (Transaction next = owed.peek(); next != null; next = owed.peek()) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.node.command.Access;
@@ -27,11 +28,9 @@ import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Watch;
 import network.mycelium.spores.provider.raft.TestGroup;
-import network.mycelium.testkit.AbortedByPauses;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes that use a real group over a network in memory.
@@ -236,40 +235,66 @@ class GroupCoordinationTest {
     }
 
     @Test
-    @ExtendWith(AbortedByPauses.class)
     void a_lock_that_is_given_back_in_vain_goes_when_the_group_is_reached_again() throws Exception {
-        Coordination coordination = outside(1).within(Duration.ofSeconds(2));
-        group.leader();
-        Session session = coordination.open(Duration.ofSeconds(9));
+        Coordination coordination = outside(1);
+        var session = (RenewedSession) coordination.open(Duration.ofHours(1));
         Lock lock = session.lock("db", bytes("first"), LONG);
+
         group.network.side(TestGroup.id(9), 1);
-        lock.close();
+        // An interrupt ends the attempt as its timeout would.
+        Thread closing = Thread.startVirtualThread(lock::close);
+        await().atMost(LONG).until(() -> {
+            closing.interrupt();
+            return !closing.isAlive();
+        });
+        assertThat(lock.isHeld()).isFalse();
         assertThat(last.holder("db")).isPresent();
         group.network.heal();
-        await().atMost(LONG).until(() -> last.holder("db").isEmpty());
+
+        session.renew(LONG);
+        assertThat(last.holder("db")).isEmpty();
         assertThat(session.lock("db", bytes("again"), LONG).token()).isGreaterThan(lock.token());
         session.close();
         assertThat(last.holder("db")).isEmpty();
     }
 
+    /// A session with a key of its own, which was written at the given revision.
+    private record Keyed(Session session, Range key, long revision) {}
+
+    /// Opens a session and waits until the group would have ended it without a renewal.
+    ///
+    /// @return empty if it has ended by its holder's own clock, as it does on a machine that stalls
+    private static Optional<Keyed> outlive(Coordination coordination, Duration life) throws CoordinationException {
+        Session session = coordination.open(life);
+        String key = "mine" + session.id();
+        long revision;
+        try {
+            revision = session.commit(Transaction.of(new Put(key, bytes("1"), true))).revision();
+        } catch (CoordinationException e) {
+            assertThat(session.left()).as(e.getMessage()).isZero();
+            return Optional.empty();
+        }
+        List<Event> events = coordination.watch(Range.of(key), revision).next(life.plus(Transactions.STEP).plusSeconds(1));
+        if (session.left().isZero()) {
+            return Optional.empty();
+        }
+        assertThat(events).as("the key stays while its holder counts on the session").isEmpty();
+        return Optional.of(new Keyed(session, Range.of(key), revision));
+    }
+
     @Test
-    @ExtendWith(AbortedByPauses.class)
     void a_session_lives_as_long_as_its_node_and_its_keys_as_long_as_it() throws Exception {
         Coordination coordination = outside(1);
-        Session session = coordination.open(Duration.ofSeconds(4));
-        session.commit(Transaction.of(new Put("mine", bytes("1"), true)));
-        Watch watch = coordination.watch(
-                Range.of("mine"), coordination.read(Range.of("mine"), 1).revision());
-        assertThat(watch.next(Duration.ofSeconds(5))).isEmpty();
-        assertThat(session.left()).isPositive();
+        Keyed keyed = await().atMost(LONG)
+                .until(() -> outlive(coordination, Duration.ofSeconds(1)), Optional::isPresent)
+                .orElseThrow();
+        Session session = keyed.session();
+
         group.host(9).close();
+        List<Event> events = on(8).watch(keyed.key(), keyed.revision()).next(LONG);
+        assertThat(session.left()).as("the holder gives up before the group does").isZero();
+        assertThat(events).extracting(event -> event.value().isPresent()).containsExactly(false);
         session.ended().toCompletableFuture().get(60, TimeUnit.SECONDS);
-        assertThat(session.left()).isZero();
-        Coordination other = on(8);
-        Watch end = other.watch(Range.of("mine"), watch.revision());
-        assertThat(end.next(LONG))
-                .extracting(event -> event.value().isPresent())
-                .containsExactly(false);
         assertThat(failure(() -> session.commit(Transaction.of())).kind()).isEqualTo(Kind.SESSION_ENDED);
     }
 
