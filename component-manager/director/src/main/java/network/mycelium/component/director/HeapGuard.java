@@ -132,7 +132,7 @@ final class HeapGuard implements AutoCloseable {
     }
 
     private void holdBack() {
-        if (reserve == null && heap.used() < heap.max() / 100 * ROOM_PERCENT) {
+        if (!hasReserve() && heap.used() < heap.max() / 100 * ROOM_PERCENT) {
             reserve = new byte[RESERVE_BYTES];
         }
     }

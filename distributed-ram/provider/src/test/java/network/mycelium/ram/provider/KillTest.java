@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes that are killed or frozen, each a process. `-Psoak` for 200 kills.
 class KillTest {
-    private static final int KILLS = Seeds.rounds("kills", 10);
+    /// Half of them are of the primary, half of the backup.
+    private static final int KILLS = Math.max(2, Seeds.rounds("kills", 10));
 
     @TempDir
     Path folder;

@@ -221,10 +221,6 @@ final class Downloads implements AutoCloseable {
         return manager.mayGive(peer, System.nanoTime());
     }
 
-    synchronized boolean knows(PeerId peer) {
-        return manager.knows(peer);
-    }
-
     synchronized boolean isBusy() {
         return manager.isBusy();
     }

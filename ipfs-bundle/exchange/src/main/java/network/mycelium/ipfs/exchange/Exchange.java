@@ -16,7 +16,6 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Host;
-import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -171,8 +170,4 @@ public final class Exchange implements AutoCloseable {
         }
     }
 
-    /// Whether a peer is one of those that are asked, for tests.
-    boolean knows(PeerId peer) {
-        return downloads.knows(peer);
-    }
 }

@@ -13,10 +13,10 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.libp2p.multiformats.Cid;
-import network.mycelium.testkit.Pauses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What two nodes do when all is well.
@@ -69,14 +69,12 @@ class ExchangeTest {
         for (int i = 0; i < 100; i++) {
             all.add(a.add(TestPeer.random(random, 1 << 20)));
         }
-        long begin = System.nanoTime();
         try (Session session = b.exchange.open(PATIENCE)) {
             session.expect(all.stream().map(Block::cid).toList());
             for (Block block : all) {
                 assertThat(session.get(block.cid())).isEqualTo(block);
             }
         }
-        System.out.println("100 MB in %d ms".formatted((System.nanoTime() - begin) / 1_000_000));
     }
 
     @Test
@@ -96,15 +94,16 @@ class ExchangeTest {
     }
 
     @Test
+    @Timeout(300)
     void who_ends_does_not_wait_for_streams_on_which_nothing_comes() throws IOException {
-        Block of = a.add(TestPeer.random(random, 100));
-        try (Session session = b.exchange.open(PATIENCE)) {
-            session.get(of.cid());
-        }
-        try (var pauses = new Pauses()) {
-            long begin = System.nanoTime();
-            a.exchange.close();
-            assertThat(pauses.since(begin)).isLessThan(Duration.ofSeconds(4));
+        // The host would wait an hour for them.
+        try (var ending = new TestPeer(temp, TestPeer.NONE, Duration.ofHours(1))) {
+            Block block = ending.add(TestPeer.random(random, 100));
+            ending.connect(b);
+            try (Session session = b.exchange.open(PATIENCE)) {
+                assertThat(session.get(block.cid())).isEqualTo(block);
+            }
+            ending.exchange.close();
         }
     }
 

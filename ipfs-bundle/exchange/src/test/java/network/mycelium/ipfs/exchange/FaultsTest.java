@@ -10,11 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.bitswap.Message;
 import network.mycelium.ipfs.core.bitswap.Payload;
 import network.mycelium.ipfs.core.bitswap.Presence;
+import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -45,7 +48,7 @@ class FaultsTest {
     }
 
     private static void knows(TestPeer peer, PeerId other) {
-        await().atMost(PATIENCE).until(() -> peer.exchange.knows(other));
+        await().atMost(PATIENCE).until(() -> peer.exchange.partners().stream().anyMatch(partner -> partner.peer().equals(other)));
     }
 
     @Test
@@ -103,11 +106,18 @@ class FaultsTest {
             try (Session session = b.exchange.open(PATIENCE)) {
                 session.expect(blocks.stream().map(Block::cid).toList());
                 assertThat(session.get(blocks.getFirst().cid())).isEqualTo(blocks.getFirst());
+                var noticed = new CompletableFuture<Void>();
+                // Listeners are called in order, so the exchange has dropped the peer by then.
+                b.swarm.listen(new ConnectionListener() {
+                    @Override
+                    public void disconnected(Connection connection) {
+                        noticed.complete(null);
+                    }
+                });
                 b.swarm.disconnect(a.id());
                 await().until(() -> b.swarm.connection(a.id()).isEmpty());
                 Thread back = Thread.startVirtualThread(() -> {
-                    // Not before somebody waits for the next block in vain.
-                    await().until(() -> !b.exchange.knows(a.id()));
+                    await().until(noticed::isDone);
                     try {
                         a.connect(b);
                     } catch (IOException e) {

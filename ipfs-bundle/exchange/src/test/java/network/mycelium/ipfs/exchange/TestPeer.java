@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
@@ -42,9 +43,14 @@ final class TestPeer implements AutoCloseable {
     private final network.mycelium.storage.provider.blocks.BlockStore blocks;
 
     TestPeer(Path folder, ContentRouting routing) throws IOException {
+        this(folder, routing, Settings.DEFAULT.drain());
+    }
+
+    /// @param drain how long the host waits for the streams of a protocol that is withdrawn
+    TestPeer(Path folder, ContentRouting routing, Duration drain) throws IOException {
         byte[] seed = new byte[32];
         new SecureRandom().nextBytes(seed);
-        swarm = new Swarm(new NodeKey(seed), Settings.DEFAULT, new PeerBook()).start();
+        swarm = new Swarm(new NodeKey(seed), settings(drain), new PeerBook()).start();
         swarm.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
         Path home = Files.createTempDirectory(folder, "peer");
         blocks = network.mycelium.storage.provider.blocks.BlockStore.open(
@@ -54,6 +60,11 @@ final class TestPeer implements AutoCloseable {
                 SALTS::nextLong);
         store = new BlockStore(blocks);
         exchange = new Exchange(swarm, routing, store).start();
+    }
+
+    private static Settings settings(Duration drain) {
+        Settings base = Settings.DEFAULT;
+        return new Settings(base.system(), base.transients(), base.perPeer(), base.maxInbound(), base.maxOfAddress(), base.maxOfLoopback(), base.maxOfProtocol(), base.yamux(), base.lowWater(), base.highWater(), base.grace(), base.handshake(), base.dial(), base.heartbeat(), drain, base.securities(), base.agent());
     }
 
     static Block random(Random random, int size) {

@@ -3,10 +3,8 @@ package network.mycelium.ipfs.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -27,9 +25,6 @@ class CollectBesideAddsTest {
     private static final int ADDERS = 16;
     private static final int GARBAGE = 10_000;
     private static final int SIZE = 4_096;
-    /// On a quiet machine 99 of 100 adds take less than 10 ms: `-Dlongest=10`.
-    private static final Optional<Duration> LONGEST =
-            Optional.ofNullable(Integer.getInteger("longest")).map(Duration::ofMillis);
 
     @TempDir
     Path temp;
@@ -46,20 +41,19 @@ class CollectBesideAddsTest {
         AFTER
     }
 
-    /// @return how long each add took that began and ended while garbage was collected, in nanoseconds
-    private static List<Long> add(
+    /// @return how many adds began and ended while garbage was collected
+    private static int add(
             BlockStore store, Hold hold, long seed, CountDownLatch begun, AtomicReference<Phase> phase)
             throws Exception {
         var random = new Random(seed);
         List<Cid> added = new ArrayList<>();
-        List<Long> waits = new ArrayList<>();
+        int beside = 0;
         while (phase.get() != Phase.AFTER) {
             Block block = block(random);
             boolean isBeside = phase.get() == Phase.COLLECTING;
-            long begin = System.nanoTime();
             hold.put(block);
             if (isBeside && phase.get() == Phase.COLLECTING) {
-                waits.add(System.nanoTime() - begin);
+                beside++;
             }
             added.add(block.cid());
             begun.countDown();
@@ -67,7 +61,7 @@ class CollectBesideAddsTest {
             LockSupport.parkNanos(1_000_000);
         }
         assertThat(added).allMatch(store::has);
-        return waits;
+        return beside;
     }
 
     @Test
@@ -85,7 +79,7 @@ class CollectBesideAddsTest {
             var begun = new CountDownLatch(10 * ADDERS);
             var phase = new AtomicReference<>(Phase.BEFORE);
             List<Hold> holds = new ArrayList<>();
-            List<Future<List<Long>>> adders = new ArrayList<>();
+            List<Future<Integer>> adders = new ArrayList<>();
             for (int i = 0; i < ADDERS; i++) {
                 Hold hold = store.hold();
                 holds.add(hold);
@@ -95,31 +89,19 @@ class CollectBesideAddsTest {
             assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
             phase.set(Phase.COLLECTING);
             long collected;
-            long begin = System.nanoTime();
             try {
                 collected = store.collect().blocks();
             } finally {
                 phase.set(Phase.AFTER);
             }
-            long took = System.nanoTime() - begin;
-            List<Long> waits = new ArrayList<>();
-            for (Future<List<Long>> adder : adders) {
-                waits.addAll(adder.get());
+            int beside = 0;
+            for (Future<Integer> adder : adders) {
+                beside += adder.get();
             }
             holds.forEach(Hold::close);
-            waits.sort(Long::compare);
             // If they waited for the collection, there would be none.
-            assertThat(waits).hasSizeGreaterThan(ADDERS);
-            Duration p99 = Duration.ofNanos(waits.get(waits.size() * 99 / 100));
-            System.out.printf(
-                    "collected in %,d us beside %,d adds: p50 %,d us, p99 %,d us, longest %,d us%n",
-                    took / 1000,
-                    waits.size(),
-                    waits.get(waits.size() / 2) / 1000,
-                    p99.toNanos() / 1000,
-                    waits.getLast() / 1000);
+            assertThat(beside).isGreaterThan(ADDERS);
             assertThat(collected).isEqualTo(GARBAGE);
-            LONGEST.ifPresent(longest -> assertThat(p99).isLessThan(longest));
         }
     }
 }

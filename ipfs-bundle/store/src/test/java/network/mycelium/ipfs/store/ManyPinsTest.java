@@ -2,28 +2,28 @@ package network.mycelium.ipfs.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.provider.stores.TestStores;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// However many pins there are, a store opens at once. `-Dpins=1000000` for a million.
+/// Opening a store reads no more than the pins that are asked for. `mycelium bench ipfs` times it with a million.
 class ManyPinsTest {
-    private static final int PINS = Integer.getInteger("pins", 100_000);
+    private static final int PINS = Seeds.rounds("pins", 100_000);
     private static final int BATCH = 20_000;
-    private static final Duration LONGEST = Duration.ofSeconds(1);
 
     @TempDir
     Path temp;
@@ -55,35 +55,32 @@ class ManyPinsTest {
         }
     }
 
-    private Duration open() {
-        try (var stores = TestStores.in(temp, "network.mycelium.ipfs")) {
-            long begin = System.nanoTime();
-            var store = new BlockStore(stores.stores().blocks("blocks", Blocks.Options.DEFAULT));
-            assertThat(store.pins().of(root(PINS / 2))).hasValue(new Pin(root(PINS / 2), "me", true));
-            assertThat(store.pins().isKept(root(1))).isTrue();
-            assertThat(store.pins().isKept(root(PINS))).isFalse();
-            var opened = Duration.ofNanos(System.nanoTime() - begin);
-            var listed = new AtomicLong();
-            begin = System.nanoTime();
-            store.pins().forEach(pin -> listed.incrementAndGet() > 0);
-            System.out.printf(
-                    "%,d pins: opened in %d ms, listed in %d ms%n",
-                    PINS, opened.toMillis(), (System.nanoTime() - begin) / 1_000_000);
-            assertThat(listed.get()).isEqualTo(PINS);
-            return opened;
-        }
+    private static Blocks recording(Blocks blocks, List<String> calls) {
+        return (Blocks) Proxy.newProxyInstance(
+                Blocks.class.getClassLoader(), new Class<?>[] {Blocks.class}, (_, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(blocks, arguments);
+                });
     }
 
-    /// The best of some tries, for the machine may have other work.
     @Test
-    void many_pins_open_within_a_second() {
+    void many_pins_are_opened_without_a_scan() {
         try (var stores = TestStores.in(temp, "network.mycelium.ipfs")) {
             pin(stores.stores().blocks("blocks", Blocks.Options.DEFAULT));
         }
-        assertThat(Stream.generate(this::open)
-                        .limit(4)
-                        .min(Comparator.naturalOrder())
-                        .orElseThrow())
-                .isLessThan(LONGEST);
+        try (var stores = TestStores.in(temp, "network.mycelium.ipfs")) {
+            List<String> calls = new ArrayList<>();
+            long begin = System.nanoTime();
+            var store = new BlockStore(recording(stores.stores().blocks("blocks", Blocks.Options.DEFAULT), calls));
+            assertThat(store.pins().of(root(PINS / 2))).hasValue(new Pin(root(PINS / 2), "me", true));
+            assertThat(store.pins().isKept(root(0))).isTrue();
+            assertThat(store.pins().isKept(root(PINS))).isFalse();
+            System.out.printf("%,d pins are opened in %d ms%n", PINS, (System.nanoTime() - begin) / 1_000_000);
+            assertThat(calls).hasSizeLessThan(10).noneMatch(call -> call.startsWith("forEach"));
+
+            var listed = new AtomicLong();
+            store.pins().forEach(pin -> listed.incrementAndGet() > 0);
+            assertThat(listed.get()).isEqualTo(PINS);
+        }
     }
 }

@@ -103,9 +103,13 @@ class PushAndPullTest {
     void a_member_gives_an_image_with_its_signature() throws Exception {
         Path layout = TestLayouts.busybox(home);
         var signer = new TestSigner();
-        Reference name = Reference.parse("web:1");
         try (var here = new Images(home.resolve("here"), QUOTA);
-                var there = new Images(signed(home.resolve("there"), signer), new Direct(here.store()))) {
+                var there = new Images(signed(home.resolve("there"), signer), new Direct(here.store()));
+                var none = new Images(home.resolve("none"), QUOTA);
+                var registry = none.registry();
+                var server = new RegistryServer(0, registry::answer)) {
+            // Signatures are also looked up in the image's registry, which a plain name would make Docker Hub.
+            Reference name = Reference.parse("127.0.0.1:%d/web:1".formatted(server.port()));
             Image image = here.importFrom(layout, name);
             assertThatThrownBy(() -> there.find(name, Platform.here())).hasMessageContaining("may not run here");
             here.sign(image, signer);

@@ -48,7 +48,7 @@ public final class WantManager<S> {
 
     /// A peer can be asked from now on.
     public void connected(PeerId peer, long now) {
-        if (!sources.containsKey(peer) && !liars.has(peer, now)) {
+        if (!knows(peer) && !liars.has(peer, now)) {
             var source = new Source(peer);
             sources.put(peer, source);
             sought.forEach(wanted -> askWhether(source, wanted, now));
@@ -357,7 +357,7 @@ public final class WantManager<S> {
     }
 
     /// Whether a peer is one of those that can be asked.
-    public boolean knows(PeerId peer) {
+    boolean knows(PeerId peer) {
         return sources.containsKey(peer);
     }
 

@@ -229,9 +229,9 @@ class BlobFetcherTest {
         });
         member(serving(file));
 
-        long begin = System.nanoTime();
-        assertThat(fetch()).isEqualTo(file);
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(BlobProtocol.PATIENCE);
+        // The stalled request does not time out during the test: its chunk must be requested from the other member.
+        var fetcher = new BlobFetcher(asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofMillis(50));
+        assertThat(fetch(fetcher)).isEqualTo(file);
     }
 
     @Test

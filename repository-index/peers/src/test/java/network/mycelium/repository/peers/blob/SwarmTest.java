@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -29,11 +36,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A hundred nodes fetch the same file at once, of which one has it. The network is slower than a real one by
 /// [#SLOWNESS], in bandwidth and delay alike, so that what this machine can compute at once does not count.
+/// `mycelium bench network` times it with a larger file.
 @Timeout(300)
 class SwarmTest {
     private static final int NODES = 100;
     private static final int SLOWNESS = 120;
-    private static final int SIZE = 10_000_000;
+    private static final int SIZE = Integer.getInteger("blob.bytes", 1_000_000);
     private static final int CHUNK = 64 * 1024;
     private static final int NEIGHBOURS = 8;
     private static final long GIGABIT = 125_000_000;
@@ -44,6 +52,7 @@ class SwarmTest {
     private final byte[] file = new byte[SIZE];
     private final List<Chunk> chunks = new ArrayList<>();
     private final List<Presence.Present> present = new ArrayList<>();
+    private final AtomicInteger fromSource = new AtomicInteger();
     private Path served;
     private String sha256;
 
@@ -83,14 +92,46 @@ class SwarmTest {
                 temp.resolve("partial" + number),
                 BlobProtocol.PATIENCE.multipliedBy(SLOWNESS),
                 Duration.ofMillis(500L * SLOWNESS));
-        BlobServer.Shelf shelf = asked -> has ? Optional.of(Files.newByteChannel(served)) : Optional.empty();
+        BlobServer.Shelf shelf = asked -> has ? Optional.of(counted(Files.newByteChannel(served))) : Optional.empty();
         host.handle(BlobProtocol.ID, new BlobServer(shelf, fetcher::underWay));
         return new Node(host, fetcher);
+    }
+
+    /// Counts the bytes that are read from the source's file.
+    private SeekableByteChannel counted(SeekableByteChannel file) {
+        return (SeekableByteChannel) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {SeekableByteChannel.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(file, arguments);
+                    if (method.getName().equals("read")) {
+                        fromSource.addAndGet(Math.max(0, (int) result));
+                    }
+                    return result == file ? proxy : result;
+                });
+    }
+
+    /// All at once, since each connection takes its round trips on the slow network.
+    private static void connect(List<Node> all, Random random) throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<?>> connections = new ArrayList<>();
+            Set<Set<Node>> pairs = new HashSet<>();
+            for (Node node : all) {
+                for (int k = 0; k < Math.min(NEIGHBOURS, all.size() - 1); k++) {
+                    Node other = all.get(random.nextInt(all.size()));
+                    if (other != node && pairs.add(Set.of(node, other))) {
+                        connections.add(threads.submit(() -> node.host().connect(other.host().id(), List.<Multiaddr>of())));
+                    }
+                }
+            }
+            for (Future<?> connection : connections) {
+                connection.get();
+            }
+        }
     }
 
     /// @return how long until the last node has it, in seconds of a network that is not slowed down
     private double seconds(int nodes, long seed) throws Exception {
         present.clear();
+        fromSource.set(0);
         var conditions = new Conditions(
                 Duration.ofNanos(50_000L * SLOWNESS),
                 Duration.ofNanos(500_000L * SLOWNESS),
@@ -104,15 +145,7 @@ class SwarmTest {
                 MemoryHost host = all.getLast().host();
                 present.add(new Presence.Present(host.id(), host.addresses(), Duration.ZERO, new byte[0]));
             }
-            var random = new Random(seed);
-            for (Node node : all) {
-                for (int k = 0; k < Math.min(NEIGHBOURS, nodes); k++) {
-                    Node other = all.get(random.nextInt(all.size()));
-                    if (other != node) {
-                        node.host().connect(other.host().id(), List.<Multiaddr>of());
-                    }
-                }
-            }
+            connect(all, new Random(seed));
             long begin = System.nanoTime();
             List<CompletableFuture<InputStream>> fetches = new ArrayList<>();
             for (Node node : all.subList(1, all.size())) {
@@ -141,7 +174,7 @@ class SwarmTest {
     }
 
     @Test
-    void a_hundred_nodes_take_hardly_longer_than_one() throws Exception {
+    void a_hundred_nodes_get_most_of_a_file_from_each_other() throws Exception {
         long seed = Seeds.first();
         new Random(7).nextBytes(file);
         served = temp.resolve("served");
@@ -155,9 +188,10 @@ class SwarmTest {
         double one = seconds(1, seed);
         double hundred = seconds(NODES, seed);
 
+        double copies = (double) fromSource.get() / SIZE;
         System.out.printf(
-                "10 MB over 1 Gbit/s to one node %.3f s, to %d nodes %.3f s: %.2f times as long (seed %d)%n",
-                one, NODES, hundred, hundred / one, seed);
-        assertThat(hundred / one).as("seed %d", seed).isLessThan(3);
+                "%d MB over 1 Gbit/s to one node %.3f s, to %d nodes %.3f s: %.2f times as long (%.1f copies from the source)%n",
+                SIZE / 1_000_000, one, NODES, hundred, hundred / one, copies);
+        assertThat(copies).as("copies sent by the source").isBetween(1.0, NODES / 4.0);
     }
 }

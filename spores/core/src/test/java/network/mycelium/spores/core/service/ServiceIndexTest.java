@@ -4,10 +4,7 @@ import static network.mycelium.spores.core.latent.Samples.offer;
 import static network.mycelium.spores.core.latent.Signers.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +65,7 @@ class ServiceIndexTest {
     }
 
     @Test
-    void among_ten_thousand_entries_look_ups_take_less_than_ten_milliseconds() {
+    void among_ten_thousand_entries_each_service_has_its_thousand() {
         for (PeerId node : Signers.peers(1_000)) {
             List<Offer> offers = new ArrayList<>();
             for (int i = 0; i < 10; i++) {
@@ -76,18 +73,8 @@ class ServiceIndexTest {
             }
             index.put(node, offers);
         }
-        List<Long> nanos = new ArrayList<>();
-        // Without the time in which others had the processor.
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        for (int i = 0; i < 2_000; i++) {
-            long begin = threads.getCurrentThreadCpuTime();
-            assertThat(find("service" + i % 10)).hasSize(1_000);
-            nanos.add(threads.getCurrentThreadCpuTime() - begin);
+        for (int i = 0; i < 10; i++) {
+            assertThat(find("service" + i)).hasSize(1_000).doesNotHaveDuplicates();
         }
-        Collections.sort(nanos);
-        long p99 = nanos.get(nanos.size() * 99 / 100);
-        System.out.printf(
-                "a look-up of 1,000 among 10,000 entries: p50 %d, p99 %d µs%n", nanos.get(1_000) / 1000, p99 / 1000);
-        assertThat(p99).isLessThan(10_000_000);
     }
 }

@@ -7,8 +7,9 @@ import static network.mycelium.identity.core.World.NOW;
 import static network.mycelium.identity.core.World.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -200,8 +201,15 @@ class LimitsTest {
         assertThat(checks).hasValue(1);
     }
 
+    private static long allocated(Runnable work) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        work.run();
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
     @Test
-    void twenty_thousand_statements_load_quickly_and_one_more_costs_little() {
+    void twenty_thousand_statements_load_and_one_more_costs_little() {
         List<byte[]> items = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {
             Key key = Stubs.key("m" + i);
@@ -210,22 +218,13 @@ class LimitsTest {
             items.add(Stubs.statement(Stubs.member(genesis, under, id, 1, Stubs.certificate(1, key)), ALICE));
             items.add(Stubs.statement(Stubs.renewal(genesis, under, id, 1, 1, NOW), ALICE));
         }
-        // Once for the compiler.
-        var warm = new DocumentStore(genesis, Stubs.CHECK);
-        items.subList(0, 4_000).forEach(item -> warm.offer(item, Sender.DISK, NOW));
-        // Without the time in which others had the processor.
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long start = threads.getCurrentThreadCpuTime();
-        items.forEach(item -> store.offer(item, Sender.DISK, NOW));
-        long loaded = (threads.getCurrentThreadCpuTime() - start) / 1_000_000;
-        start = threads.getCurrentThreadCpuTime();
-        labels(200).forEach(statement -> trust(store, statement, ALICE));
-        long each = (threads.getCurrentThreadCpuTime() - start) / 200_000;
-        System.out.println("20,000 statements in " + loaded + " ms; one more in " + each + " us");
+        // Allocated bytes count the work done, whatever else the machine does.
+        long first = allocated(() -> items.subList(0, 2_000).forEach(item -> store.offer(item, Sender.DISK, NOW)));
+        long all = first + allocated(() -> items.subList(2_000, 20_000).forEach(item -> store.offer(item, Sender.DISK, NOW)));
+        long more = allocated(() -> labels(200).forEach(statement -> trust(store, statement, ALICE)));
         assertThat(store.holding().members()).hasSize(10_000);
-        // Ten times what an idle machine needs.
-        assertThat(loaded).isLessThan(10_000);
-        assertThat(each).isLessThan(10_000);
+        assertThat(all).as("loading grows linearly").isLessThan(20 * first);
+        assertThat(more / 200).as("one more is not a reload").isLessThan(all / 1_000);
         assertThat(store.copy().digests()).isEqualTo(store.digests());
     }
 

@@ -56,54 +56,11 @@ public record Settings(
 
     /// As many may come in as there may be in all.
     public Settings with(Limits system, Limits perPeer, int lowWater, int highWater) {
-        return with(
-                system,
-                perPeer,
-                system.connections(),
-                maxOfAddress,
-                maxOfLoopback,
-                lowWater,
-                highWater,
-                handshake,
-                securities);
-    }
-
-    public Settings withSecurities(String... names) {
-        return with(
-                system,
-                perPeer,
-                maxInbound,
-                maxOfAddress,
-                maxOfLoopback,
-                lowWater,
-                highWater,
-                handshake,
-                List.of(names));
-    }
-
-    public Settings withHandshake(Duration limit) {
-        return with(system, perPeer, maxInbound, maxOfAddress, maxOfLoopback, lowWater, highWater, limit, securities);
-    }
-
-    public Settings withInbound(int all, int ofAddress, int ofLoopback) {
-        return with(system, perPeer, all, ofAddress, ofLoopback, lowWater, highWater, handshake, securities);
-    }
-
-    private Settings with(
-            Limits system,
-            Limits perPeer,
-            int maxInbound,
-            int maxOfAddress,
-            int maxOfLoopback,
-            int lowWater,
-            int highWater,
-            Duration handshake,
-            List<String> securities) {
         return new Settings(
                 system,
                 transients,
                 perPeer,
-                maxInbound,
+                system.connections(),
                 maxOfAddress,
                 maxOfLoopback,
                 maxOfProtocol,

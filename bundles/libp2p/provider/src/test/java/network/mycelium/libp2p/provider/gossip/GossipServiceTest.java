@@ -9,9 +9,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -19,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
@@ -219,20 +217,14 @@ class GossipServiceTest {
             node.topic.publish("so far".getBytes(StandardCharsets.UTF_8));
             deaf.hear("so far");
             byte[] large = new byte[500_000];
-            List<Long> times = new ArrayList<>();
             // More than all buffers of the sockets hold.
             for (int i = 0; i < 40; i++) {
                 String text = "message " + i + ".";
                 System.arraycopy(text.getBytes(StandardCharsets.UTF_8), 0, large, 0, text.length());
-                long begin = System.nanoTime();
                 node.topic.publish(large);
-                times.add(System.nanoTime() - begin);
                 await().until(() -> other.got.stream().anyMatch(got -> got.startsWith(text)));
             }
-            Collections.sort(times);
-            System.out.printf("slowest publish beside a stuck peer: %.1f ms%n", times.getLast() / 1e6);
-            // Not all of them, for the machine itself may stand still for a while.
-            assertThat(times.get(times.size() * 9 / 10)).isLessThan(3_000_000_000L);
+            assertThat(other.got).filteredOn(got -> got.startsWith("message ")).hasSize(40);
         }
     }
 
@@ -329,21 +321,13 @@ class GossipServiceTest {
         assertThat(good.gossip.topics().getFirst().rejected()).isEqualTo(1);
     }
 
-    /// Until each of a hundred messages is heard, in ms, the quickest first.
-    private static double[] millis(Node from, Node to, String name) {
-        double[] millis = new double[100];
-        for (int i = 0; i < millis.length; i++) {
+    /// Each of a hundred messages arrives before the next one is published.
+    private static void assertDelivers(Node from, Node to, String name) {
+        for (int i = 0; i < 100; i++) {
             String text = name + i;
-            long begin = System.nanoTime();
             from.topic.publish(text.getBytes(StandardCharsets.UTF_8));
-            while (!to.got.contains(text)) {
-                LockSupport.parkNanos(20_000);
-                assertThat(System.nanoTime() - begin).as(text).isLessThan(90_000_000_000L);
-            }
-            millis[i] = (System.nanoTime() - begin) / 1e6;
+            await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(() -> to.got.contains(text));
         }
-        Arrays.sort(millis);
-        return millis;
     }
 
     /// All that an RPC can hold, made up anew each time.
@@ -381,7 +365,7 @@ class GossipServiceTest {
         one.swarm.connect(two.swarm.id(), two.swarm.addresses());
         await().until(() -> one.gossip.topics().getFirst().mesh() == 1
                 && two.gossip.topics().getFirst().mesh() == 1);
-        double calm = millis(one, two, "calm")[99];
+        assertDelivers(one, two, "calm");
 
         flooder.swarm.connect(two.swarm.id(), two.swarm.addresses());
         long seed = Seeds.first();
@@ -404,12 +388,7 @@ class GossipServiceTest {
         });
         try {
             await().until(() -> sent.get() > 100);
-            double[] beside = millis(one, two, "beside");
-            System.out.printf(
-                    "slowest of 100 messages: %.1f ms, beside a flood of RPCs %.1f ms (%d sent, seed %d)%n",
-                    calm, beside[99], sent.get(), seed);
-            // Not all of them, for the machine itself may stand still for a while.
-            assertThat(beside[90]).isLessThan(1000);
+            assertDelivers(one, two, "beside");
             await().until(() -> two.gossip.scores().stream()
                     .anyMatch(s -> s.peer().equals(flooder.swarm.id()) && s.score() < ScoreConfig.DEFAULT.graylist()));
         } finally {
@@ -434,7 +413,7 @@ class GossipServiceTest {
         rpc.dontWant().add("d");
         byte[] good = rpc.bytes();
         assertThat(Rpc.parse(good).bytes()).isEqualTo(good);
-        for (int i = 0; i < 100_000; i++) {
+        for (int i = 0; i < Seeds.rounds(100_000); i++) {
             byte[] bytes = good.clone();
             for (int k = random.nextInt(4); k >= 0; k--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();

@@ -19,7 +19,6 @@ import network.mycelium.libp2p.ConnectionGate;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -119,7 +118,7 @@ class DialTest {
 
     @Test
     void a_dial_that_takes_too_long_is_given_up_with_what_it_gets_later() throws Exception {
-        try (var a = TwoSwarms.swarm(TwoSwarms.withDial(Settings.DEFAULT, Duration.ofMillis(200)));
+        try (var a = TwoSwarms.swarm(new TestSettings().dial(Duration.ofMillis(200)).build());
                 var two = new TwoSwarms()) {
             var gate = new Turnstile();
             a.gates().add(gate);

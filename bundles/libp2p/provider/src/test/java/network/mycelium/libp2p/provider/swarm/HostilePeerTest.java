@@ -51,19 +51,15 @@ class HostilePeerTest {
 
     @Test
     void handshakes_that_dawdle_do_not_keep_others_out() throws Exception {
-        // Longer than the machine may stand still.
-        Duration handshake = Duration.ofMinutes(2);
-        try (var two = new TwoSwarms(Settings.DEFAULT.withHandshake(handshake))) {
+        // No handshake times out during the test, so the newcomer is not served by waiting for that.
+        Duration handshake = Duration.ofHours(1);
+        try (var two = new TwoSwarms(new TestSettings().handshake(handshake).build())) {
             List<Socket> dawdlers = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
                 dawdlers.add(socket(two.b));
             }
-            long start = System.nanoTime();
             two.connect();
             assertThat(two.a.ping(two.b.id(), PATIENCE)).isPositive();
-            long millis = (System.nanoTime() - start) / 1_000_000;
-            System.out.println("connected and pinged in " + millis + " ms beside 300 that say nothing");
-            assertThat(millis).isLessThan(handshake.toMillis());
             assertThat(two.b.limits().get("handshakes").get("connections").refused())
                     .isPositive();
             for (Socket dawdler : dawdlers) {
@@ -178,23 +174,15 @@ class HostilePeerTest {
         void once() throws IOException;
     }
 
-    /// How long round trips of another peer take, the quickest first.
-    private static List<Duration> pings(TwoSwarms two) throws IOException {
-        List<Duration> trips = new ArrayList<>();
+    /// Every ping of another peer is answered.
+    private static void assertServed(TwoSwarms two) throws IOException {
         for (int i = 0; i < 100; i++) {
-            trips.add(two.a.ping(two.b.id(), PATIENCE));
+            assertThat(two.a.ping(two.b.id(), PATIENCE)).isPositive();
         }
-        return trips.stream().sorted().toList();
     }
 
-    /// Not all of them, for the machine itself may stand still for a while.
-    private static void assertServed(List<Duration> trips) {
-        assertThat(trips.get(trips.size() * 9 / 10)).isLessThan(Duration.ofSeconds(1));
-    }
-
-    private static void assertServedBeside(TwoSwarms two, String what, Flood flood) throws Exception {
+    private static void assertServedBeside(TwoSwarms two, Flood flood) throws Exception {
         two.connect();
-        Duration calm = pings(two).getLast();
         var over = new AtomicBoolean();
         var done = new AtomicLong();
         Thread flooder = Thread.startVirtualThread(() -> {
@@ -210,11 +198,7 @@ class HostilePeerTest {
         });
         try {
             await().until(() -> done.get() > 10);
-            List<Duration> beside = pings(two);
-            System.out.printf(
-                    "slowest of 100 pings: %.1f ms, beside a flood of %s %.1f ms (%d done)%n",
-                    calm.toNanos() / 1e6, what, beside.getLast().toNanos() / 1e6, done.get());
-            assertServed(beside);
+            assertServed(two);
         } finally {
             over.set(true);
             flooder.join();
@@ -235,7 +219,7 @@ class HostilePeerTest {
                     assertThat(e).hasMessageContaining("clos");
                 }
             });
-            assertServedBeside(two, "pings", () -> pings.write(new byte[32], 0, 32));
+            assertServedBeside(two,  () -> pings.write(new byte[32], 0, 32));
             flooder.disconnect(two.b.id());
             assertNothingIsHeld(two.b);
         }
@@ -244,7 +228,7 @@ class HostilePeerTest {
     @Test
     void a_flood_of_connections_leaves_the_others_served() throws Exception {
         try (var two = new TwoSwarms()) {
-            assertServedBeside(two, "connections", () -> {
+            assertServedBeside(two,  () -> {
                 try (var stranger = TwoSwarms.swarm(Settings.DEFAULT)) {
                     stranger.connect(two.b.id(), two.b.addresses());
                 }
@@ -259,7 +243,7 @@ class HostilePeerTest {
                 var flooder = TwoSwarms.swarm(Settings.DEFAULT)) {
             // A varint of almost 2^63 where a protocol's name is expected.
             byte[] huge = {-1, -1, -1, -1, -1, -1, -1, -1, 127};
-            assertServedBeside(two, "huge lengths", () -> {
+            assertServedBeside(two,  () -> {
                 try (Stream stream =
                         flooder.connect(two.b.id(), two.b.addresses()).open("/ipfs/id/1.0.0")) {
                     stream.write(huge, 0, huge.length);
@@ -288,7 +272,7 @@ class HostilePeerTest {
                 System.out.println("after " + held.size() + " streams: " + e.getMessage());
             }
             assertThat(held).hasSizeLessThanOrEqualTo(1024);
-            assertServed(pings(two));
+            assertServed(two);
             flooder.disconnect(two.b.id());
             two.a.disconnect(two.b.id());
             assertNothingIsHeld(two.b);

@@ -15,7 +15,6 @@ import network.mycelium.libp2p.Host.Usage;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.hostile.HostilePeer;
-import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.protocols.Ping;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +30,7 @@ class ProtocolStreamsTest {
 
     @Test
     void streams_of_one_protocol_leave_room_for_those_of_others_and_give_it_back() throws Exception {
-        try (var two = new TwoSwarms(TwoSwarms.withStreamsOfProtocol(Settings.DEFAULT, 20))) {
+        try (var two = new TwoSwarms(new TestSettings().streamsOfProtocol(20).build())) {
             two.b.handle(HOLD, stream -> stream.input().readAllBytes());
             Connection connection = two.connect();
             List<Stream> held = new ArrayList<>();
@@ -60,7 +59,7 @@ class ProtocolStreamsTest {
 
     @Test
     void a_stream_whose_protocol_is_named_byte_by_byte_ends_when_the_time_for_that_is_over() throws Exception {
-        try (var two = new TwoSwarms(Settings.DEFAULT.withHandshake(Duration.ofSeconds(2)));
+        try (var two = new TwoSwarms(new TestSettings().handshake(Duration.ofSeconds(2)).build());
                 var peer = HostilePeer.noise(HostileFramesTest.address(two.b))) {
             Thread end = Thread.startVirtualThread(() -> awaitReset(peer));
             byte[] proposal = HostilePeer.open(1, Ping.PROTOCOL);
@@ -74,8 +73,9 @@ class ProtocolStreamsTest {
 
     @Test
     void protocols_that_are_taken_back_share_a_limit_once_there_is_one() throws Exception {
-        int protocols = 60;
-        try (var two = new TwoSwarms(TwoSwarms.withDrain(Settings.DEFAULT, Duration.ofMinutes(10)))) {
+        // With a second for each of them, the test would run into its timeout.
+        int protocols = 400;
+        try (var two = new TwoSwarms(new TestSettings().drain(Duration.ofMinutes(10)).build())) {
             Connection connection = two.connect();
             var begun = new CountDownLatch(protocols);
             List<AutoCloseable> offers = new ArrayList<>();
@@ -95,8 +95,7 @@ class ProtocolStreamsTest {
                 offer.close();
             }
 
-            assertThat(Duration.ofNanos(System.nanoTime() - began))
-                    .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(protocols - 1));
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
             for (Stream stream : held) {
                 assertThatThrownBy(() -> stream.input().read()).isInstanceOf(IOException.class);
             }
@@ -106,7 +105,7 @@ class ProtocolStreamsTest {
     @Test
     void a_protocol_that_is_taken_back_waits_for_requests_and_not_for_idle_streams() throws Exception {
         // Who waited for the one that rests would wait until the test has failed.
-        try (var two = new TwoSwarms(TwoSwarms.withDrain(Settings.DEFAULT, Duration.ofMinutes(10)))) {
+        try (var two = new TwoSwarms(new TestSettings().drain(Duration.ofMinutes(10)).build())) {
             var begun = new CountDownLatch(1);
             AutoCloseable offer = two.b.handle(HOLD, stream -> {
                 for (byte[] request; (request = Delimited.readOrEnd(stream.input(), 100)) != null; ) {

@@ -67,7 +67,7 @@ class TrimmingTest {
 
     @Test
     void own_dials_have_room_when_all_places_of_those_who_come_in_are_taken() throws Exception {
-        Settings few = Settings.DEFAULT.withInbound(5, 100, 100);
+        Settings few = new TestSettings().inbound(5, 100, 100).build();
         List<HostilePeer> crowd = new ArrayList<>();
         try (var two = new TwoSwarms(few)) {
             for (int i = 0; i < 20; i++) {
@@ -87,7 +87,7 @@ class TrimmingTest {
 
     @Test
     void one_address_takes_so_many_places_and_gives_them_back() throws Exception {
-        Settings few = Settings.DEFAULT.withInbound(100, 100, 3);
+        Settings few = new TestSettings().inbound(100, 100, 3).build();
         try (var two = new TwoSwarms(few)) {
             for (int round = 0; round < 3; round++) {
                 List<HostilePeer> crowd = new ArrayList<>();
@@ -112,7 +112,7 @@ class TrimmingTest {
 
     @Test
     void a_connection_on_which_the_peer_opens_no_more_streams_ends_when_there_are_none() throws Exception {
-        Settings lively = TwoSwarms.withHeartbeat(Settings.DEFAULT, java.time.Duration.ofMillis(100));
+        Settings lively = new TestSettings().heartbeat(java.time.Duration.ofMillis(100)).build();
         try (var two = new TwoSwarms(lively);
                 var peer = from(two.b, 2)) {
             peer.behave();

@@ -2,7 +2,6 @@ package network.mycelium.libp2p.provider.swarm;
 
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Multiaddr;
@@ -37,43 +36,6 @@ final class TwoSwarms implements AutoCloseable {
 
     static Swarm swarm(Settings settings) {
         return new Swarm(key(), settings, new PeerBook()).start();
-    }
-
-    static Settings withDial(Settings base, Duration dial) {
-        return with(base, base.maxOfProtocol(), dial, base.heartbeat(), base.drain());
-    }
-
-    static Settings withHeartbeat(Settings base, Duration heartbeat) {
-        return with(base, base.maxOfProtocol(), base.dial(), heartbeat, base.drain());
-    }
-
-    static Settings withDrain(Settings base, Duration drain) {
-        return with(base, base.maxOfProtocol(), base.dial(), base.heartbeat(), drain);
-    }
-
-    static Settings withStreamsOfProtocol(Settings base, int max) {
-        return with(base, max, base.dial(), base.heartbeat(), base.drain());
-    }
-
-    private static Settings with(Settings base, int maxOfProtocol, Duration dial, Duration heartbeat, Duration drain) {
-        return new Settings(
-                base.system(),
-                base.transients(),
-                base.perPeer(),
-                base.maxInbound(),
-                base.maxOfAddress(),
-                base.maxOfLoopback(),
-                maxOfProtocol,
-                base.yamux(),
-                base.lowWater(),
-                base.highWater(),
-                base.grace(),
-                base.handshake(),
-                dial,
-                heartbeat,
-                drain,
-                base.securities(),
-                base.agent());
     }
 
     Connection connect() throws IOException {
