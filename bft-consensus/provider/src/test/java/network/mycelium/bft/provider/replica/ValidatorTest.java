@@ -24,7 +24,7 @@ class ValidatorTest {
     Path folder;
 
     private static void awaitAll(TestValidators all, long number) {
-        await().atMost(SOON).until(() -> all.allHave(number));
+        await().atMost(SOON).pollInterval(Duration.ofMillis(5)).until(() -> all.allHave(number));
     }
 
     private static void order(TestValidators all, long first, long last) {

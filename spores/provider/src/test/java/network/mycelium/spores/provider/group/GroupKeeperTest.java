@@ -47,10 +47,8 @@ class GroupKeeperTest {
 
     @Test
     void one_node_is_a_group_at_once_and_goes_on_after_a_crash() throws Exception {
-        long begin = System.nanoTime();
         Node only = nodes.add();
         nodes.put("a", "1");
-        System.out.printf("a group of one after %d ms%n", (System.nanoTime() - begin) / 1_000_000);
         assertThat(only.keeper.members()).containsExactly(only.id);
         await().atMost(SOON).until(() -> only.keeper.why().isEmpty());
         only.kill();
@@ -180,9 +178,7 @@ class GroupKeeperTest {
         for (int i = 0; i < 2; i++) {
             Node going = nodes.all.get(i);
             going.stop();
-            long begin = System.nanoTime();
             nodes.put("a", "" + i);
-            System.out.printf("alone after %d ms%n", (System.nanoTime() - begin) / 1_000_000);
             going.start();
             nodes.awaitVoters(2);
         }

@@ -217,7 +217,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     Node leader() {
-        await().atMost(SOON).until(() -> all.stream().anyMatch(Node::leads));
+        await().atMost(SOON).pollDelay(Duration.ZERO).until(() -> all.stream().anyMatch(Node::leads));
         return all.stream().filter(Node::leads).findFirst().orElseGet(this::leader);
     }
 

@@ -148,7 +148,9 @@ class HostilePeerTest {
     void connections_cut_at_any_byte_give_everything_back() throws Exception {
         try (var two = new TwoSwarms()) {
             int whole = 0;
-            for (int cut = 0; cut < 2600; cut += cut < 700 ? 7 : 61) {
+            // A run with fewer rounds takes longer steps.
+            int step = Math.ceilDiv(100, Seeds.rounds(100));
+            for (int cut = 0; cut < 2600; cut += step * (cut < 700 ? 7 : 61)) {
                 try (var proxy = new CuttingProxy(port(two.b), cut);
                         var fresh = TwoSwarms.swarm(Settings.DEFAULT)) {
                     try {
