@@ -17,8 +17,8 @@
   </licenses>
 
   <modules>
+    <module>bnd/incremental</module>
     <module>bnd/checks</module>
-    <!-- Before all bundles: bnd asks it which commands they have. -->
     <module>bnd/commands</module>
     <module>bundles/testing</module>
     <module>minimal-core/files</module>
@@ -94,13 +94,18 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <bnd.version>7.2.3</bnd.version>
     <junit.version>6.1.3</junit.version>
-    <!-- What is off is done here on purpose, in many places. A quick build leaves it all out: -Derrorprone=-parameters -->
+    <!-- What is off is done here on purpose, in many places. -->
     <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:EffectivelyPrivate:OFF -Xep:StringConcatToTextBlock:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ReferenceEquality:OFF -Xep:BadImport:OFF -Xep:JdkObsolete:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:UnnecessaryLambda:OFF -Xep:AssignmentExpression:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF</errorprone>
     <errorprone.version>2.52.0</errorprone.version>
     <surefire.version>3.5.6</surefire.version>
     <!-- Where tests have their files: ./mycelium test names a folder in memory. -->
     <tests.tmp>${java.io.tmpdir}</tests.tmp>
     <tests.jvm/>
+    <!-- Public test files, which are no part of this repository. -->
+    <vectors>${maven.multiModuleProjectDirectory}/../shared/vectors</vectors>
+    <!-- JUnit tag expressions: the module tests to leave out, and the integration tests to run. -->
+    <tests.excluded/>
+    <tests.integration/>
     <argLine>-Djava.io.tmpdir=${tests.tmp} ${tests.jvm}</argLine>
     <!-- Found by the toolchain where Maven runs on an older Java. -->
     <java.executable>java</java.executable>
@@ -245,7 +250,11 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
-          <configuration><trimStackTrace>true</trimStackTrace></configuration>
+          <configuration>
+            <trimStackTrace>true</trimStackTrace>
+            <groups>${tests.integration}</groups>
+            <systemPropertyVariables><vectors>${vectors}</vectors></systemPropertyVariables>
+          </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
       </plugins>
@@ -269,63 +278,68 @@
         <configuration>
           <fork>false</fork>
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
-          <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-classfile,-path,-try</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>${errorprone}</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-          </annotationProcessorPaths>
+          <proc>none</proc>
+          <showWarnings>false</showWarnings>
         </configuration>
+        <executions>
+          <execution>
+            <!-- javac's and ErrorProne's checks of source and tests in one pass, which writes no classes. -->
+            <id>lint-compiler</id>
+            <phase>verify</phase>
+            <goals><goal>testCompile</goal></goals>
+            <configuration>
+              <compileSourceRoots><root>${project.build.sourceDirectory}</root><root>${project.build.testSourceDirectory}</root></compileSourceRoots>
+              <outputDirectory>${project.build.directory}/lint</outputDirectory>
+              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+              <showWarnings>true</showWarnings>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-serial,-classfile,-path,-try</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>${errorprone}</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
-        <!-- bnd copies what it embeds into the classes, and would take that copy for the original the next time. -->
+        <!-- A module is built from empty directories, or skipped whole by bnd/incremental. bnd copies what it embeds into
+             the classes, and would take that copy for the original the next time. -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>embedded</id>
+            <id>clean-classes</id>
             <phase>initialize</phase>
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/files</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/backup</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/tar</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/libp2p/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/identity/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/spores/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/bft/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ram/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ipfs/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ipfs/store</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ipfs/exchange</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ipfs/content</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ipfs/gateway</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/ipfs/replication</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/runtime</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/images</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/network</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/secrets</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/volumes</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/containers/machines</directory></fileset>
-              </filesets>
+              <filesets><fileset><directory>${project.build.outputDirectory}</directory></fileset></filesets>
+            </configuration>
+          </execution>
+          <execution>
+            <id>fixtures-clean</id>
+            <phase>generate-test-sources</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.testOutputDirectory}</directory></fileset></filesets>
             </configuration>
           </execution>
         </executions>
@@ -359,6 +373,8 @@
         <configuration>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <excludedGroups>${tests.excluded}</excludedGroups>
+          <systemPropertyVariables><vectors>${vectors}</vectors></systemPropertyVariables>
           <!-- Tests wait as long as a busy machine takes. -->
           <properties><configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters></properties>
         </configuration>
@@ -370,7 +386,8 @@
         <inherited>false</inherited>
         <executions>
           <execution>
-            <phase>package</phase>
+            <!-- scripts/dist calls it. -->
+            <phase>none</phase>
             <goals><goal>makeAggregateBom</goal></goals>
             <configuration><outputName>mycelium-sbom</outputName><outputFormat>json</outputFormat></configuration>
           </execution>
@@ -398,44 +415,19 @@
       </build>
     </profile>
     <profile>
-      <!-- The tests of what every node runs, without those of capabilities; itests/pom.xml names those on real nodes. -->
-      <id>core</id>
-      <!-- Most of these JVMs end before the optimizing compiler has paid for itself. Nodes run as they always do. -->
-      <properties><tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>network/mycelium/files/**/*Test.java</include>
-                <include>network/mycelium/launcher/**/*Test.java</include>
-                <include>network/mycelium/node/**/*Test.java</include>
-                <include>network/mycelium/repository/**/*Test.java</include>
-                <include>network/mycelium/component/**/*Test.java</include>
-                <include>network/mycelium/libp2p/**/*Test.java</include>
-                <include>network/mycelium/identity/**/*Test.java</include>
-                <include>network/mycelium/shell/**/*Test.java</include>
-                <include>network/mycelium/remote/**/*Test.java</include>
-                <include>network/mycelium/storage/**/MigrationsTest.java</include>
-              </includes>
-              <excludes>
-                <!-- A hundred nodes that fetch at once: a measurement that takes more than a minute. -->
-                <exclude>network/mycelium/repository/peers/blob/SwarmTest.java</exclude>
-                <!-- Instances are for containers and machines. -->
-                <exclude>**/*Instance*Test.java</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <!-- For the order of the build: bnd loads the plugins of bnd/commands for every bundle. -->
+      <id>bundle</id>
+      <activation><file><exists>${basedir}/bnd.bnd</exists></file></activation>
+      <dependencies>
+        <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- Where Maven itself runs on Java 25, which ./mycelium sees to. The formatter parses with the compiler of the
            Java that runs Maven, so it needs 25 there. -->
       <id>format</id>
       <activation><jdk>[25,26)</jdk></activation>
-      <properties><java.executable>${java.home}/bin/java</java.executable></properties>
+      <properties><java.executable>${java.home}/bin/java</java.executable><format.phase>none</format.phase></properties>
       <build>
         <plugins>
           <plugin>
@@ -448,7 +440,10 @@
                 <removeUnusedImports/>
               </java>
             </configuration>
-            <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
+            <executions>
+              <execution><id>lint-format</id><phase>verify</phase><goals><goal>check</goal></goals></execution>
+              <execution><id>format</id><phase>${format.phase}</phase><goals><goal>apply</goal></goals></execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

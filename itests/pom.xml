@@ -11,6 +11,7 @@
   <properties>
     <mycelium.dist>${maven.multiModuleProjectDirectory}/minimal-core/distribution/target/mycelium</mycelium.dist>
     <skipTests>false</skipTests>
+    <train.skip>${skipTests}</train.skip>
     <!-- Rounds of the tests that can run long; the profile soak raises them to the figures of docs/benchmarks.md. -->
     <it.forks>2</it.forks>
     <kills>12</kills>
@@ -106,11 +107,11 @@
         <executions>
           <!-- The tests boot hundreds of nodes, each in a third less time then. Without it they only take longer. -->
           <execution>
-            <id>train</id>
+            <id>it-train</id>
             <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${train.skip}</skip>
               <executable>timeout</executable>
               <arguments>
                 <argument>300</argument>
@@ -165,43 +166,6 @@
   </build>
   <profiles>
     <profile><id>soak</id><properties><kills>200</kills><boots>10000</boots><damages>100000</damages><soak.seconds>300</soak.seconds><idle.nodes>20</idle.nodes><nodes>50</nodes><deployments>3600</deployments><chaos.minutes>5</chaos.minutes><databases>true</databases><migrations>9</migrations><machine.faults>true</machine.faults><mutations>10000</mutations><helia>true</helia></properties></profile>
-    <profile>
-      <!-- Attacks on the core, its crashes and damaged files, its shell and its manual. Many of them wait for a time limit. -->
-      <id>core</id>
-      <properties><it.forks>4</it.forks></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>Hostile*IT</include>
-                <include>ConnectionFaultsIT</include>
-                <include>CharterIT</include>
-                <include>KeyRotationIT</include>
-                <include>DirectedNetworkIT</include>
-                <include>DamagedHomeIT</include>
-                <include>PowerCutIT</include>
-                <include>FullDiskIT</include>
-                <include>CoreTrustIT</include>
-                <include>RejectedVersionIT</include>
-                <include>RepositoryIT</include>
-                <include>ComponentManagerIT</include>
-                <include>ShellIT</include>
-                <include>HealthIT</include>
-                <include>SettingsIT</include>
-                <include>CommandLineIT</include>
-                <include>JsonOutputIT</include>
-                <include>DocsIT</include>
-                <include>ArchiveIT</include>
-                <include>CoreArchiveIT</include>
-                <include>ApiBaselineIT</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile><id>peers</id><properties><peers>true</peers></properties></profile>
     <profile><id>packages</id><properties><packages>true</packages></properties></profile>
     <profile><id>any-seed</id><activation><property><name>!seed</name></property></activation><properties><seed/></properties></profile>

@@ -17,8 +17,6 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Here the package is the original, not a copy. -->
-      <plugin><artifactId>maven-clean-plugin</artifactId><executions><execution><id>embedded</id><phase>none</phase></execution></executions></plugin>
       <!-- What validators order in tests, and how some of them lie, for tests on real nodes too. -->
       <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>tests</id><goals><goal>test-jar</goal></goals></execution></executions></plugin>
     </plugins>

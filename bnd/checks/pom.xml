@@ -21,8 +21,8 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>style</id>
-            <phase>package</phase>
+            <id>check-style</id>
+            <phase>verify</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${style.skip}</skip>

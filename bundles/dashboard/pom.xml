@@ -8,6 +8,7 @@
   <artifactId>dashboard</artifactId>
   <name>Mycelium :: dashboard</name>
   <description>A page that shows the network while it lives, and steers it. A component like any other, on http.</description>
+  <properties><skipTests>false</skipTests><page.tests.skip>${skipTests}</page.tests.skip></properties>
   <dependencies>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -23,6 +24,12 @@
             <phase>generate-resources</phase>
             <goals><goal>exec</goal></goals>
             <configuration><executable>${project.basedir}/build-page</executable></configuration>
+          </execution>
+          <execution>
+            <id>unit-page</id>
+            <phase>test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration><skip>${page.tests.skip}</skip><executable>${project.basedir}/build-page</executable><arguments><argument>--test</argument></arguments></configuration>
           </execution>
         </executions>
       </plugin>

@@ -8,10 +8,4 @@
   <artifactId>tar</artifactId>
   <name>Mycelium :: tar</name>
   <description>Reads tar archives, whoever made them. Plain Java, embedded by whoever uses it.</description>
-  <build>
-    <plugins>
-      <!-- Here the package is the original, not a copy. -->
-      <plugin><artifactId>maven-clean-plugin</artifactId><executions><execution><id>embedded</id><phase>none</phase></execution></executions></plugin>
-    </plugins>
-  </build>
 </project>

@@ -22,12 +22,6 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <!-- Here the package is the original, not a copy. -->
-      <plugin><artifactId>maven-clean-plugin</artifactId><executions><execution><id>embedded</id><phase>none</phase></execution></executions></plugin>
-    </plugins>
-  </build>
   <profiles>
     <profile>
       <id>soak</id>

@@ -11,10 +11,4 @@
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <!-- Here the package is the original, not a copy. -->
-      <plugin><artifactId>maven-clean-plugin</artifactId><executions><execution><id>embedded</id><phase>none</phase></execution></executions></plugin>
-    </plugins>
-  </build>
 </project>

@@ -10,13 +10,13 @@
   <description>Puts the core together: bundles in folders by start level, the built-in repository, the signed manifest.</description>
   <properties>
     <stage>${project.build.directory}/stage</stage>
+    <!-- Files outside of this module that it is built from. -->
+    <incremental.inputs>../../mycelium</incremental.inputs>
     <dist>${project.build.directory}/mycelium</dist>
   </properties>
   <dependencies>
     <!-- Checks the list below, and is no part of it. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>checks</artifactId></dependency>
-    <!-- For the order of the build: bnd asks it about every bundle. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -224,8 +224,8 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>core-bundles</id>
-            <phase>prepare-package</phase>
+            <id>check-core-bundles</id>
+            <phase>verify</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.executable}</executable>
@@ -246,6 +246,7 @@
             <configuration>
               <executable>${java.executable}</executable>
               <arguments>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>network.mycelium.distribution.Assembler</argument>

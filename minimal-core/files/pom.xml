@@ -8,10 +8,4 @@
   <artifactId>files</artifactId>
   <name>Mycelium :: minimal core :: files</name>
   <description>Files that a crash or a power cut leaves old or new. Plain Java, embedded by whoever uses it.</description>
-  <build>
-    <plugins>
-      <!-- Here the package is the original, not a copy. -->
-      <plugin><artifactId>maven-clean-plugin</artifactId><executions><execution><id>embedded</id><phase>none</phase></execution></executions></plugin>
-    </plugins>
-  </build>
 </project>

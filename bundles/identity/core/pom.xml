@@ -35,8 +35,6 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- Here the package is the original, not a copy. -->
-      <plugin><artifactId>maven-clean-plugin</artifactId><executions><execution><id>embedded</id><phase>none</phase></execution></executions></plugin>
     </plugins>
   </build>
   <profiles>

@@ -35,24 +35,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- bnd copies what it embeds into the classes, and would take that copy for the original the next time. -->
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>embedded</id>
-            <phase>initialize</phase>
-            <goals><goal>clean</goal></goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset><directory>${project.build.outputDirectory}/network/mycelium/libp2p/core</directory></fileset>
-                <fileset><directory>${project.build.outputDirectory}/org</directory></fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -1,0 +1,9 @@
+<component-set>
+  <components>
+    <component>
+      <role>org.apache.maven.eventspy.EventSpy</role>
+      <role-hint>incremental</role-hint>
+      <implementation>network.mycelium.incremental.IncrementalBuild</implementation>
+    </component>
+  </components>
+</component-set>
