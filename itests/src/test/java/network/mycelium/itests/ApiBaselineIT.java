@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What other bundles are compiled against does not change without a word. `bnd/baseline/` has a listing of each
 /// exported package; a change asks for a higher version of the package and for a new listing, which
 /// `-Dapi.record=true` writes. What counts as a break is bnd's judgement, as for semantic versions in OSGi.
+@Tag("core")
+@Tag("smoke")
 class ApiBaselineIT {
     private static final Path LISTINGS = ForeignPeers.checkout().resolve("bnd/baseline");
 

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A network runs what a file says: applied from where its operator stands, written from what there is, and taken back.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class ApplyIT {
     private static final String FILE = """
             {

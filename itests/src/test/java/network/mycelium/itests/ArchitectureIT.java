@@ -21,10 +21,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Who may know whom: the rules of ARCHITECTURE.md, checked on the classes and the manifest of every module that the
 /// build makes a bundle of. A new one is covered by being there.
+@Tag("core")
+@Tag("smoke")
 class ArchitectureIT {
     private static final List<BuiltModule> MODULES = modules();
 

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Networks that lost all nodes but one, and all nodes but a backup.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
 class BackupIT {
     /// What an operator is promised. Here several nodes share a machine with other tests.
     private static final Duration PROMISED = Duration.ofSeconds(60);

@@ -17,6 +17,7 @@ import java.util.List;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A capability that was written outside of the checkout comes to a network, is seen wherever it brings something,
 /// changes its version, and goes without a trace.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("docs")
 class CapabilityLifeIT {
     private static final long MAY_STAY = 5 << 20;
 

@@ -19,6 +19,7 @@ import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Who speaks for a network, on nodes of the distribution: a charter signed away from the network, and a lone founder
 /// whose machine is lost.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class CharterIT {
     @TempDir
     Path temp;

@@ -26,11 +26,14 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
 import org.json.JSONObject;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Programs that were written for a node go on with the next two minor versions. `bnd/baseline/clients/` has what each
 /// minor version offered them: what is new passes, what is gone or is something else fails. `-Dapi.record=true` writes
 /// the record of this version anew.
+@Tag("core")
+@Tag("smoke")
 class ClientBaselineIT {
     private static final Path RECORDS = ForeignPeers.checkout().resolve("bnd/baseline/clients");
     private static final int KEPT_FOR = 2;

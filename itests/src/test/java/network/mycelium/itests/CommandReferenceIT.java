@@ -11,10 +11,13 @@ import java.util.TreeMap;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `docs/commands.md` has every command as a node tells of it. `-Dapi.record=true` writes the page anew.
+@Tag("core")
+@Tag("smoke")
 class CommandReferenceIT {
     private static final Path PAGE = ForeignPeers.checkout().resolve("docs/commands.md");
     private static final String HEAD = """

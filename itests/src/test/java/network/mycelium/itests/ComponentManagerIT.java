@@ -22,12 +22,14 @@ import network.mycelium.greeter.Greeter;
 import network.mycelium.testkit.TestBundle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /// The component manager in a real Felix, with the repository of the distribution and one of the test's own.
+@Tag("bundles")
 class ComponentManagerIT {
     @TempDir
     Path temp;

@@ -24,6 +24,7 @@ import network.mycelium.testkit.TestBundle;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Peers at the port of a node of the distribution, while a bundle on that node fails or uses it at the worst moment.
 /// Afterwards the node has the connection of its honest peer, and no other.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("p2p")
 class ConnectionFaultsIT {
     /// Streams that a node opens before the peer has acknowledged any, by the specification of yamux.
     private static final int BACKLOG = 256;

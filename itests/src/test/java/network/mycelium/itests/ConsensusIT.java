@@ -18,12 +18,14 @@ import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Validators decide for a network of real nodes, one of which never loads the component.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("consensus")
 class ConsensusIT {
     private static final String VALIDATORS = "founder,node1,node2,node3";
 

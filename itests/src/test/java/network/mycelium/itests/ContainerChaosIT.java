@@ -18,6 +18,7 @@ import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import network.mycelium.testkit.hosts.Requests;
 import network.mycelium.testkit.hosts.Requests.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Nodes run five services, while one after the other is killed and comes back: more than a tenth of them each minute.
 /// Five nodes for a minute, for that is what two processors bear; ten for `-Dchaos.minutes=5`, as with `-Psoak`.
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("containers")
 class ContainerChaosIT {
     private static final int MINUTES = Seeds.rounds("chaos.minutes", 1);
     private static final int NODES = MINUTES > 1 ? 10 : 5;

@@ -16,12 +16,14 @@ import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Containers on nodes that are killed, that stand still, and that cannot run any.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("containers")
 class ContainerFaultsIT {
     /// Where the fault strikes.
     private enum Victim {

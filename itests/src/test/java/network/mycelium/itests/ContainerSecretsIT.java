@@ -18,12 +18,14 @@ import network.mycelium.testkit.images.LayoutMaker;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What containers are given beside their image, and who logs in to them, on two real nodes.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("containers")
 class ContainerSecretsIT {
     private static final String FIRST = "correct-horse-first";
     private static final String SECOND = "battery-staple-second";

@@ -14,12 +14,14 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Volumes of the network, whose nodes die.
 @Timeout(value = 1200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("containers")
 class ContainerVolumesIT {
     private static final int NODES = 3;
     /// A lock outlives its holder by 15 seconds, and what a node that was killed had runs there for another minute.

@@ -10,9 +10,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import network.mycelium.distribution.Assembler;
 import network.mycelium.distribution.CoreArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("recovery")
 class CoreArchiveIT {
     @TempDir
     Path temp;

@@ -14,6 +14,7 @@ import network.mycelium.distribution.Assembler;
 import network.mycelium.distribution.CoreArchive;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node that updated itself to another core goes by the distribution all the same, and one that was killed while
 /// another core was on trial tries it again. A core of which nothing works does not stay.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
 class CoreTrustIT {
     @TempDir
     Path temp;

@@ -16,12 +16,14 @@ import network.mycelium.distribution.CoreArchive;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The cores of real nodes change by a directive, and go back by themselves.
 @Timeout(value = 1200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
 class CoreUpdateIT {
     @TempDir
     Path temp;

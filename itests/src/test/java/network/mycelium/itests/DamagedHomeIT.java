@@ -21,6 +21,7 @@ import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.TestBundle;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 ///
 /// The ordinary run takes a sample of files and damages, by its seed; `-Psoak` takes all.
 @Timeout(value = 30, unit = java.util.concurrent.TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
 class DamagedHomeIT {
     private static final String NODES_USER = "65534";
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));

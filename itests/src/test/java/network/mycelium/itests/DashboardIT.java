@@ -33,11 +33,13 @@ import network.mycelium.testkit.hosts.Laboratory;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The dashboard of a node of the distribution, as a browser shows it. `-Dpictures.record=true` puts its pictures under
 /// `docs/`.
+@Tag("web")
 class DashboardIT {
     private static final String HOSTILE = "<img src=%s onerror=document.title='owned'>";
     private static final int MOST_PACKED_BYTES = 300_000;

@@ -14,6 +14,7 @@ import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Debian's PostgreSQL and Redis as they are: each runs as a user of its own and has its data in a volume. Its own
 /// client reaches it by name, from containers on all nodes. It runs with `-Psoak`, or with `-Ddatabases=true`.
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("containers")
 class DatabasesIT {
     private static final int NODES = 3;
 

@@ -20,6 +20,7 @@ import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Networks of real nodes, each a process: they join, are directed, load from each other, and lose members to
 /// SIGKILL.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class DirectedNetworkIT {
     @TempDir
     Path temp;

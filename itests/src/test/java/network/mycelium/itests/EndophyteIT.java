@@ -26,6 +26,7 @@ import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A virtual machine that goes on when its node dies, and nobody who speaks with it notices more than a pause.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("vm")
 class EndophyteIT {
     private static final String NAME = "shop";
     /// Numbers that a client asks for in a row.

@@ -23,11 +23,13 @@ import network.mycelium.component.ComponentStatus.State;
 import network.mycelium.repository.Publisher;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.testkit.TestBundle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Disks, files and servers that fail: a clear error, and nothing lost.
+@Tag("core")
 class FaultIT {
     @TempDir
     Path temp;

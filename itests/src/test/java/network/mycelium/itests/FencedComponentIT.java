@@ -16,12 +16,14 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What must run once does, also when its node is killed or frozen, and nowhere where nobody gives it a fence.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("consensus")
 class FencedComponentIT {
     @TempDir
     Path temp;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Many nodes on one machine, each a process. Tells how long they take and how much memory. It runs with `-Psoak`, or
 /// with `-Dnodes=N`.
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class FiftyNodesIT {
     private static final int NODES = Integer.getInteger("nodes", 0);
     /// Fifty nodes share the machine's cores.

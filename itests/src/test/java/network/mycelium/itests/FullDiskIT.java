@@ -19,6 +19,7 @@ import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node of the distribution whose home is on a disk of 8 MB that fills up: each command that must write is refused
 /// and says why, what was there before stays, a restart comes up, and all goes on when there is room.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
 class FullDiskIT {
     private static final String FULL = "No space left on device";
     private static final String PID = "network.mycelium.component";

@@ -9,9 +9,11 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// This libp2p and go-libp2p.
+@Tag("p2p")
 class GoInteropIT extends InteropTests {
     @Override
     PeerProcess peer(String security, String key) throws Exception {

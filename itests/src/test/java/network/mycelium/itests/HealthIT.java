@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import network.mycelium.testkit.NodeProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node of which much is broken tells what, and what to do.
+@Tag("core")
 class HealthIT {
     @TempDir
     static Path temp;

@@ -13,11 +13,13 @@ import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Against the libp2p of helia, which offers far more protocols than this one.
 @Timeout(400)
+@Tag("ipfs")
 class HeliaInteropIT {
     @Test
     void both_dial_identify_and_ping() throws Exception {

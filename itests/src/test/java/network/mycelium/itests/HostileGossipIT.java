@@ -38,6 +38,7 @@ import network.mycelium.testkit.Pauses;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// up, and serves the others. Prints, for each attack, memory in MB before, at its peak and after, the heap, the
 /// milliseconds from one honest peer to the other (median, slowest) before, beside and after, and a ping's.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("hostile")
 class HostileGossipIT {
     private static final String PROTOCOL = "/meshsub/1.1.0";
     private static final int MAX_RPC = 4 << 20;

@@ -23,6 +23,7 @@ import network.mycelium.testkit.NodeProcess.Answer;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Members that try by commands what they may not do: one with no rights, one that takes part, and an operator who
 /// wants to do alone what takes two.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("hostile")
 class HostileInsiderShellIT {
     private static final String ESCAPE = "\u001b";
 

@@ -17,6 +17,7 @@ import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// the node stays up, and gives to the others. Prints memory in MB before, at the end, and how long another member's
 /// component took.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("hostile")
 class HostileMemberBlobIT {
     private static final String PROTOCOL = "/mycelium/blobs/1.0.0";
 

@@ -25,12 +25,14 @@ import network.mycelium.libp2p.hostile.HostilePeer;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Peers that attack one node of the distribution through its port, while an honest one uses it.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("hostile")
 class HostilePeerIT {
     private static final String PING = "/ipfs/ping/1.0.0";
     private static final String NOISE = "/noise";

@@ -24,12 +24,14 @@ import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member of lowest access tells a node of the distribution of who lives: what it recorded, and too much.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("hostile")
 class HostilePresenceIT {
     private static final int FLOOD = 5000;
     /// What docs/security.md promises: so many words of a member are passed on at once, and so many each second.

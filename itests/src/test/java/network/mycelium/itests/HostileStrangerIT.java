@@ -22,6 +22,7 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What somebody who is no member learns of a node of the distribution.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("hostile")
 class HostileStrangerIT {
     /// The present one, and the one before it.
     private static final List<String> PROOFS = List.of("/mycelium/membership/2.0.0", "/mycelium/membership/1.0.0");

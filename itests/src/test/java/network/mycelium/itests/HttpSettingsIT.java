@@ -22,10 +22,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Where the HTTP API listens, and what is left when it is unloaded.
+@Tag("web")
 class HttpSettingsIT {
     @TempDir
     Path home;

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.TwoSites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What nodes say to each other while nothing happens, counted on their sockets: with Noise and yamux, without TCP's
 /// headers. `-Psoak` for twenty nodes.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class IdleTrafficIT {
     private static final int NODES = Integer.getInteger("idle.nodes", 4);
     private static final int MOST_PER_SECOND = 1024;

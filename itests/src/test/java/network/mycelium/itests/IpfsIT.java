@@ -27,12 +27,14 @@ import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Files of a network of real nodes, each of which began as a core alone.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ipfs")
 class IpfsIT {
     private static final long MAY_STAY = 5 << 20;
     private static final int LARGE = 3 << 20;

@@ -26,12 +26,14 @@ import org.json.JSONArray;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What this node makes of files is what helia makes of them.
 @Timeout(600)
+@Tag("ipfs")
 class IpfsInteropIT {
     private static final Map<String, Profile> PROFILES =
             Map.of("unixfs-v1-2025", Profile.V1_2025, "unixfs-v0-2015", Profile.V0_2015);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What every command answers with `--json`, on a node of a network of two: JSON, in which a time is as in ISO 8601 and
 /// a duration a number with its unit in the name; and an error is JSON too.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("core")
 class JsonOutputIT {
     /// What they take, where they do something with it; all others are called without a word.
     private static final Map<String, List<String>> WORDS = new TreeMap<>();

@@ -14,11 +14,13 @@ import java.util.regex.Pattern;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.TestBundle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real processes killed with SIGKILL at random moments of random changes: whatever the moment, the next start
 /// comes up with exactly the set before the change or the set after it, all of it active.
+@Tag("recovery")
 class KillIT {
     private static final int COMPONENTS = 6;
 

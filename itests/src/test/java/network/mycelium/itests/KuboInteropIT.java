@@ -19,12 +19,14 @@ import network.mycelium.ipfs.core.unixfs.Profile;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.testkit.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kubo and this node, in both directions: the same CIDs, blocks by bitswap, archives.
 @Timeout(600)
+@Tag("ipfs")
 class KuboInteropIT {
     private static final int SIZE = 20 << 20;
 

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.component.Change;
 import network.mycelium.testkit.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.wiring.BundleWiring;
 
 /// Load and unload thousands of times: every class loader goes, heap and metaspace stay.
+@Tag("bundles")
 class LeakIT {
     private static final int WARM_UP = 700;
 

@@ -13,12 +13,14 @@ import network.mycelium.bench.libp2p.PeerProcess;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.TwoSites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node and a peer of another implementation, hosts of one LAN of namespaces, who know nothing of each other.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("p2p")
 class MdnsInteropIT {
     @TempDir
     Path temp;

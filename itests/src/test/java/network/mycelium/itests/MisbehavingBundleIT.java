@@ -13,12 +13,14 @@ import network.mycelium.testkit.TestBundle;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a bundle brings to its node breaks nothing of others', and comes and goes with it.
 @Timeout(value = 10, unit = java.util.concurrent.TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("bundles")
 class MisbehavingBundleIT {
     /// Each thing three times: one throws, one blocks for a minute whatever it is told, one takes a gigabyte.
     private static final String ACTIVATOR = """

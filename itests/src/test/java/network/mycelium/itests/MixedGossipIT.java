@@ -14,6 +14,7 @@ import network.mycelium.libp2p.provider.swarm.Swarm;
 import org.json.JSONArray;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// gossipsub in a mesh of six nodes of this libp2p, two of js-libp2p and two of go-libp2p; without Go four of
 /// js-libp2p.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("p2p")
 class MixedGossipIT {
     private static final String TOPIC = "mixed";
 

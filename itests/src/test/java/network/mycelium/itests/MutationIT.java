@@ -23,11 +23,13 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.TestBundle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A signed repository changed in some way on its way here, thousands of times over: nothing of it is ever
 /// installed, and each refusal says why.
+@Tag("bundles")
 class MutationIT {
     @TempDir
     Path temp;

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The component `native-signatures`, published as its documentation says, comes to a node, works beside one that has
 /// none, and goes.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("p2p")
 class NativeSignaturesIT {
     private static final String USED = "Ed25519 signatures by AmazonCorrettoCryptoProvider";
     private static final String GONE = "Ed25519 signatures by BouncyCastle again";

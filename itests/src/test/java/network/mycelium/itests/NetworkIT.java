@@ -26,6 +26,7 @@ import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.NodeProcess.Answer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.osgi.framework.ServiceRegistration;
 
 /// The node on the network: services in a real Felix, and two nodes steered from their shells.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class NetworkIT {
     private static final String GREET = "/greet/1.0.0";
 

@@ -19,12 +19,14 @@ import network.mycelium.testkit.NodeProcess.Answer;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes are killed at random while directives come all the time. `-Psoak` for the long run.
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class NetworkKillIT {
     private static final int SECONDS = Integer.getInteger("soak.seconds", 30);
     private static final int NODES = 4;

@@ -14,10 +14,12 @@ import java.util.List;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestBundle;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The node as its operator meets it: the script, the commands, the errors and the exit codes.
+@Tag("core")
 class NodeProcessIT {
     @TempDir
     Path temp;

@@ -19,12 +19,14 @@ import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `./mycelium dist` makes, as somebody gets it who has nothing but a Debian.
 @Timeout(value = 40, unit = java.util.concurrent.TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("docs")
 class PackagesIT {
     private static final Path TARGET = ForeignPeers.checkout().resolve("target");
     private static final String INSTALLED = "readlink ~/.local/bin/mycelium; ls -A ~/.local/lib/mycelium";

@@ -18,12 +18,14 @@ import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.TwoSites;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Five nodes on hosts of their own, three at one site and two at another, and what may happen to the cable between.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class PartitionIT {
     private static final int NODES = 5;
     private static final Duration HEALED = Duration.ofSeconds(10);

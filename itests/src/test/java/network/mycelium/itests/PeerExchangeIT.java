@@ -9,6 +9,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.gossip.GossipConfig;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Who finds no room in a mesh is told of others, by this libp2p and by js- and go-libp2p (gossipsub v1.1, peer
 /// exchange).
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("p2p")
 class PeerExchangeIT {
     private static final String TOPIC = "exchange";
     /// More than the largest mesh of js and go.

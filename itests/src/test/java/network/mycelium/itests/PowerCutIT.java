@@ -27,6 +27,7 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// synced: what is left must be the state before the change or the one after it, and what a command has answered for
 /// must be there.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
 class PowerCutIT {
     private static final String JOURNAL = "state/components.journal";
     /// What a node writes down for its convenience, and works without.

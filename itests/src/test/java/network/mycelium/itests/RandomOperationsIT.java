@@ -15,6 +15,7 @@ import network.mycelium.component.ComponentException;
 import network.mycelium.component.Plan;
 import network.mycelium.testkit.Seeds;
 import network.mycelium.testkit.TestBundle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.BundleEvent;
@@ -24,6 +25,7 @@ import org.osgi.framework.SynchronousBundleListener;
 /// Thirty components that depend on each other by packages and by services, in three versions each, loaded,
 /// updated, rolled back and unloaded at random. Each plan must be exactly what the framework then does, and no
 /// other bundle may stop, start or be refreshed.
+@Tag("bundles")
 class RandomOperationsIT {
     private static final int COMPONENTS = 30;
 

@@ -16,10 +16,13 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The runtime that the distribution's archive brings has only some of Java's modules: every package of Java that a
 /// bundle needs must be in one of them, or the node of the archive does not boot.
+@Tag("core")
+@Tag("smoke")
 class RuntimeModulesIT {
     private static final Pattern CLAUSE = Pattern.compile(",(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)");
 

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What schemathesis makes up from the API's own description: the node answers as it is described, whatever comes.
+@Tag("web")
 class SchemathesisIT {
     private static final int EXAMPLES = 15;
 

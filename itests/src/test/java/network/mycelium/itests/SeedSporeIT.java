@@ -18,12 +18,14 @@ import network.mycelium.identity.provider.seed.SeedServer;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.TwoSites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes find each other by signed documents in files and on a web server.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class SeedSporeIT {
     @TempDir
     Path temp;

@@ -15,12 +15,14 @@ import network.mycelium.testkit.Pauses;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The directory of services on real nodes.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("consensus")
 class ServiceSporeIT {
     private static final Duration SKIPPED = Duration.ofSeconds(5);
 

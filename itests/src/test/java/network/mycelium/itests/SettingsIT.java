@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import network.mycelium.testkit.NodeProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A person edits the files of settings while the node runs.
+@Tag("core")
 class SettingsIT {
     @TempDir
     static Path temp;

@@ -17,12 +17,14 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.TwoSites;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two networks whose nodes are hosts of one LAN, and all find each other by mDNS.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("network")
 class SharedLanIT {
     @TempDir
     Path temp;

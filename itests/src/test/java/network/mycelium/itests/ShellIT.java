@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The shell on a real terminal and through a real SSH client.
+@Tag("core")
 class ShellIT {
     @TempDir
     Path temp;

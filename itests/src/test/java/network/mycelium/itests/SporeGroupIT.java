@@ -14,12 +14,14 @@ import java.util.TreeMap;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The primary spore on real nodes: it comes about by itself, lives on when they die, and gives fences.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("consensus")
 class SporeGroupIT {
     private static final String LINE = "primary spore: ";
 

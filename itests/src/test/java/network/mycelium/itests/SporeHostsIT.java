@@ -17,12 +17,14 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.TwoSites;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The primary spore on hosts of their own, of which some die, stand still or are cut off.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("consensus")
 class SporeHostsIT {
     private static final int HERE = 4;
     private static final int THERE = 2;

@@ -20,12 +20,14 @@ import network.mycelium.storage.Stores;
 import network.mycelium.testkit.TestBundle;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 
 /// Logs and blocks by the bundles of the distribution: each bundle has its own, as long as it runs.
+@Tag("core")
 class StoresIT {
     @TempDir
     static Path temp;

@@ -13,10 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.NodeProcess.Answer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What packages bring for other programs is tried with those: the unit for systemd, the man page, completion for zsh.
+@Tag("docs")
 class SystemFilesIT {
     /// Has Ctrl-T write down the line that is being typed, and begin a new one.
     private static final String ZSHRC = """

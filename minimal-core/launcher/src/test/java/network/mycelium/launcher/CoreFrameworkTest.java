@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.osgi.framework.ServiceRegistration;
 /// Cores of a few bundles in a real framework; `Runnable` stands for the shell, `Comparable` for the manager,
 /// `AutoCloseable` for the network, and `Readable` for what only members of one offer.
 @Timeout(300)
+@Tag("slow")
 class CoreFrameworkTest {
     private static final CoreServices SERVICES = new CoreServices(
             List.of("java.lang.Runnable"),

@@ -18,12 +18,14 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Validators decide about what lies on the board of their network, whoever of them dies or is replaced.
 @Timeout(300)
+@Tag("slow")
 class EngineTest {
     private static final Duration SOON = Duration.ofSeconds(90);
 

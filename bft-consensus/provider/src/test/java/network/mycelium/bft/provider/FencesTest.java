@@ -17,6 +17,7 @@ import network.mycelium.component.fence.FencingAuthority.Grant;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.testkit.AbortedByPauses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What runs once in a network gets its fence from the validators.
 @Timeout(300)
 @ExtendWith(AbortedByPauses.class)
+@Tag("slow")
 class FencesTest {
     @TempDir
     Path temp;

@@ -18,10 +18,12 @@ import network.mycelium.http.command.ApiServlet;
 import network.mycelium.node.command.Access;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients who mean harm, or none: each is cut off alone, and others are served meanwhile.
+@Tag("slow")
 class WebServerTest {
     private static final int CONNECTIONS = 24;
 

@@ -33,10 +33,12 @@ import network.mycelium.node.command.Access;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A whole director, of a node that hears whatever the test says.
+@Tag("slow")
 class NetworkDirectorTest {
     private static final Duration SOON = Duration.ofSeconds(90);
 

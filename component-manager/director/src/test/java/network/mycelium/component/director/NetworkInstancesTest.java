@@ -26,10 +26,12 @@ import network.mycelium.component.director.statement.Versions;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A whole director and the instances of a component.
+@Tag("slow")
 class NetworkInstancesTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String KEY = "weather.pid/quota";

@@ -19,12 +19,14 @@ import network.mycelium.ram.provider.link.Link.Conditions;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Links, disks and backups that fail under a guest that is replicated.
+@Tag("slow")
 class FaultsTest {
     private static final int PIECE = 64 << 10;
     /// More than waits for a backup.

@@ -18,10 +18,12 @@ import network.mycelium.ram.Replication;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes that are killed or frozen, each a process. `-Psoak` for 200 kills.
+@Tag("slow")
 class KillTest {
     /// Half of them are of the primary, half of the backup.
     private static final int KILLS = Math.max(2, Seeds.rounds("kills", 10));

@@ -10,10 +10,12 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Pieces that go to the backup by nodes between.
+@Tag("slow")
 class PathsTest {
     private static final int MUCH = 100_000;
 

@@ -27,10 +27,12 @@ import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A process as a guest, replicated between two nodes in memory.
+@Tag("slow")
 class ReplicationTest {
     private static final long BYTES = 4 << 20;
     /// A machine that is busy with other things takes its time.

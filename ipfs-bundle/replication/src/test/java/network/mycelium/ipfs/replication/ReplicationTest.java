@@ -27,9 +27,11 @@ import network.mycelium.node.command.Access;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReplicationTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -17,11 +17,13 @@ import network.mycelium.ipfs.core.Block;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.provider.stores.TestStores;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A process is killed at any point of adding, pinning, unpinning, collecting and compacting: what it said to be pinned
 /// is there with all below it, and nothing that it unpinned comes back.
+@Tag("slow")
 class KilledStoreTest {
     private static final int KILLS = Seeds.rounds("kills", 30);
     private static final int THREADS = 3;

@@ -12,10 +12,12 @@ import java.util.List;
 import network.mycelium.containers.runtime.spec.FenceFile;
 import network.mycelium.containers.runtime.spec.Mount;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What runs once ends with its fence, whoever is dead or frozen.
+@Tag("slow")
 class FenceTest {
     /// Notes the time since the boot, in which fences are counted, again and again.
     private static final String SERVING = "while :; do cat /proc/uptime >>/served/times; sleep 0.02; done";

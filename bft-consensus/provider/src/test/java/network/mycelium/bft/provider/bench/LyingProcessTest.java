@@ -14,12 +14,14 @@ import java.util.stream.Collectors;
 import network.mycelium.testkit.FreePorts;
 import network.mycelium.testkit.load.LoadBench.Contender;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Four validators, each a process, of which the last one lies.
 @Timeout(300)
+@Tag("slow")
 class LyingProcessTest {
     private static final int VALIDATORS = 4;
 

@@ -25,10 +25,12 @@ import network.mycelium.identity.provider.membership.Certificates;
 import network.mycelium.identity.provider.membership.JoinProtocol;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
+@Tag("slow")
 class MembershipTest extends TestNodes {
     private TestNode node() throws IOException {
         return node(Duration.ZERO);

@@ -26,9 +26,11 @@ import network.mycelium.identity.provider.seed.WayBack;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.node.command.Access;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Seed spores among real nodes on loopback.
+@Tag("slow")
 class SeedSporesTest extends TestNodes {
     private URI file() {
         return temp.resolve("home.spore").toUri();

@@ -30,6 +30,7 @@ import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// [#SLOWNESS], in bandwidth and delay alike, so that what this machine can compute at once does not count.
 /// `mycelium bench network` times it with a larger file.
 @Timeout(300)
+@Tag("slow")
 class SwarmTest {
     private static final int NODES = 100;
     private static final int SLOWNESS = 120;

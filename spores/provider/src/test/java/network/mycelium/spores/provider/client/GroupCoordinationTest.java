@@ -30,10 +30,12 @@ import network.mycelium.spores.Watch;
 import network.mycelium.spores.provider.raft.TestGroup;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes that use a real group over a network in memory.
+@Tag("slow")
 class GroupCoordinationTest {
     private static final Duration LONG = Duration.ofSeconds(90);
 

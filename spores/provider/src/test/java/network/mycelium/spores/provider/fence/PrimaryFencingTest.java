@@ -18,12 +18,14 @@ import network.mycelium.testkit.AbortedByPauses;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Fences of a real group of one, asked for by two nodes.
 @ExtendWith(AbortedByPauses.class)
+@Tag("slow")
 class PrimaryFencingTest {
     private static final Duration TERM = Duration.ofSeconds(3);
     private static final Duration SOON = Duration.ofSeconds(90);

@@ -33,10 +33,12 @@ import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members with real logs and threads, over streams in memory.
+@Tag("slow")
 class GroupTest {
     // Shared, so that a reopened log never repeats a salt.
     private static final Random SALTS = new Random(Seeds.first());

@@ -26,11 +26,13 @@ import network.mycelium.spores.service.Health;
 import network.mycelium.spores.service.Registration;
 import network.mycelium.spores.service.Service;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What runs on a node becomes what should run there, and others know of it at the right moment.
 @Timeout(300)
+@Tag("slow")
 class DeployedHereTest {
     private static final String WEB = "{\"name\": \"web\", \"image\": \"a\", \"ports\": [80], \"revision\": 1}";
 

@@ -19,10 +19,12 @@ import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.Standby;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A guest goes on from a moment that was kept, without one wrong page.
+@Tag("slow")
 class FailoverTest {
     private static final int EPOCHS = 5;
     private static final Pattern ROUND = Pattern.compile("memory: round ([0-9]+)");

@@ -12,11 +12,13 @@ import network.mycelium.libp2p.hostile.HostilePeer;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.connections.SwarmConnection;
 import network.mycelium.libp2p.provider.protocols.Ping;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Which connections go when there are too many, and who may have how many.
 @Timeout(300)
+@Tag("slow")
 class TrimmingTest {
     private static HostilePeer from(Swarm swarm, int address) throws Exception {
         return HostilePeer.dial(
