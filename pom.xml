@@ -18,6 +18,7 @@
 
   <modules>
     <module>bnd/incremental</module>
+    <module>bnd/lint</module>
     <module>bnd/checks</module>
     <module>bnd/commands</module>
     <module>bundles/testing</module>
@@ -94,9 +95,6 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <bnd.version>7.2.3</bnd.version>
     <junit.version>6.1.3</junit.version>
-    <!-- What is off is done here on purpose, in many places. -->
-    <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:EffectivelyPrivate:OFF -Xep:StringConcatToTextBlock:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:StringSplitter:OFF -Xep:ReferenceEquality:OFF -Xep:BadImport:OFF -Xep:JdkObsolete:OFF -Xep:ThreadPriorityCheck:OFF -Xep:ImmutableEnumChecker:OFF -Xep:UnnecessaryLambda:OFF -Xep:AssignmentExpression:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF</errorprone>
-    <errorprone.version>2.52.0</errorprone.version>
     <surefire.version>3.5.6</surefire.version>
     <!-- Where tests have their files: ./mycelium test names a folder in memory. -->
     <tests.tmp>${java.io.tmpdir}</tests.tmp>
@@ -281,41 +279,16 @@
           <proc>none</proc>
           <showWarnings>false</showWarnings>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- For bnd/lint, which has the compiler's checks. -->
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- javac's and ErrorProne's checks of source and tests in one pass, which writes no classes. -->
-            <id>lint-compiler</id>
+            <id>check-classpath</id>
             <phase>verify</phase>
-            <goals><goal>testCompile</goal></goals>
-            <configuration>
-              <compileSourceRoots><root>${project.build.sourceDirectory}</root><root>${project.build.testSourceDirectory}</root></compileSourceRoots>
-              <outputDirectory>${project.build.directory}/lint</outputDirectory>
-              <useIncrementalCompilation>false</useIncrementalCompilation>
-              <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
-              <showWarnings>true</showWarnings>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial,-classfile,-path,-try</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>${errorprone}</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/lint.classpath</outputFile></configuration>
           </execution>
         </executions>
       </plugin>

@@ -85,8 +85,7 @@ final class BuildPlan {
         List<Task> tasks = new ArrayList<>();
         switch (task.step()) {
             case MAIN -> module.dependencies().forEach(other -> tasks.add(new Task(other, Step.MAIN)));
-            case CHECK -> tasks.add(new Task(task.module(), Step.MAIN));
-            case FIXTURES, LINT -> {
+            case FIXTURES, LINT, CHECK -> {
                 tasks.add(new Task(task.module(), Step.MAIN));
                 module.testDependencies().forEach(other -> tasks.add(new Task(other, Step.MAIN)));
                 module.fixtureDependencies().forEach(other -> tasks.add(new Task(other, Step.FIXTURES)));
@@ -126,7 +125,6 @@ final class BuildPlan {
                 digest.update(Files.readAllBytes(file));
             }
         }
-        // A changed api would otherwise have every module linted again, which takes minutes.
         for (Task other : task.step() == Step.LINT ? List.<Task>of() : prerequisites(task)) {
             digest.update(fingerprint(other).getBytes(UTF_8));
         }

@@ -123,7 +123,7 @@ public final class IncrementalBuild extends AbstractEventSpy {
             return plugin.getExecutions().isEmpty();
         });
         project.getBuild().flushPluginMap();
-        if (Set.of(Step.MAIN, Step.CHECK, Step.FORMAT).containsAll(due)) {
+        if (Set.of(Step.MAIN, Step.FORMAT).containsAll(due)) {
             // The exec plugin resolves them even where no test runs, and they may not be built.
             project.getDependencies().removeIf(dependency -> "test".equals(dependency.getScope()));
         }

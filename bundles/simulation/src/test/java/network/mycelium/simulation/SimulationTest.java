@@ -38,5 +38,4 @@ class SimulationTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("seed 42, after 1.500000 s: two leaders");
     }
-
 }

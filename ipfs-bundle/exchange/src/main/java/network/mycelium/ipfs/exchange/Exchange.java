@@ -169,5 +169,4 @@ public final class Exchange implements AutoCloseable {
             throw failure;
         }
     }
-
 }

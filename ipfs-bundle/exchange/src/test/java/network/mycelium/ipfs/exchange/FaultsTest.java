@@ -48,7 +48,9 @@ class FaultsTest {
     }
 
     private static void knows(TestPeer peer, PeerId other) {
-        await().atMost(PATIENCE).until(() -> peer.exchange.partners().stream().anyMatch(partner -> partner.peer().equals(other)));
+        await().atMost(PATIENCE)
+                .until(() -> peer.exchange.partners().stream()
+                        .anyMatch(partner -> partner.peer().equals(other)));
     }
 
     @Test

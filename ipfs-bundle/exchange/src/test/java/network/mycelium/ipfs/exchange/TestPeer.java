@@ -64,7 +64,24 @@ final class TestPeer implements AutoCloseable {
 
     private static Settings settings(Duration drain) {
         Settings base = Settings.DEFAULT;
-        return new Settings(base.system(), base.transients(), base.perPeer(), base.maxInbound(), base.maxOfAddress(), base.maxOfLoopback(), base.maxOfProtocol(), base.yamux(), base.lowWater(), base.highWater(), base.grace(), base.handshake(), base.dial(), base.heartbeat(), drain, base.securities(), base.agent());
+        return new Settings(
+                base.system(),
+                base.transients(),
+                base.perPeer(),
+                base.maxInbound(),
+                base.maxOfAddress(),
+                base.maxOfLoopback(),
+                base.maxOfProtocol(),
+                base.yamux(),
+                base.lowWater(),
+                base.highWater(),
+                base.grace(),
+                base.handshake(),
+                base.dial(),
+                base.heartbeat(),
+                drain,
+                base.securities(),
+                base.agent());
     }
 
     static Block random(Random random, int size) {

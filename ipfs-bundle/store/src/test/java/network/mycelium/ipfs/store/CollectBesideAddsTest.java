@@ -42,8 +42,7 @@ class CollectBesideAddsTest {
     }
 
     /// @return how many adds began and ended while garbage was collected
-    private static int add(
-            BlockStore store, Hold hold, long seed, CountDownLatch begun, AtomicReference<Phase> phase)
+    private static int add(BlockStore store, Hold hold, long seed, CountDownLatch begun, AtomicReference<Phase> phase)
             throws Exception {
         var random = new Random(seed);
         List<Cid> added = new ArrayList<>();

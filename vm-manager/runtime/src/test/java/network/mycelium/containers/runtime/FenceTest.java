@@ -151,7 +151,9 @@ class FenceTest {
     }
 
     private static long servedAfter(Path times, double moment) throws IOException {
-        return Files.readAllLines(times).stream().filter(line -> seconds(line) > moment).count();
+        return Files.readAllLines(times).stream()
+                .filter(line -> seconds(line) > moment)
+                .count();
     }
 
     private static double uptime() throws IOException {

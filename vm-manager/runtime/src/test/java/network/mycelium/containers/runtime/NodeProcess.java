@@ -52,7 +52,8 @@ final class NodeProcess implements AutoCloseable {
         var lab = new Lab(Path.of(args[0]), true);
         var spec = lab.spec(args[1], args[2]);
         if (!args[3].isEmpty()) {
-            spec.fenceFile(Path.of(args[3])).mounts(List.of(new Mount(lab.folder.resolve("served"), "/served", false, false)));
+            spec.fenceFile(Path.of(args[3]))
+                    .mounts(List.of(new Mount(lab.folder.resolve("served"), "/served", false, false)));
         }
         lab.runtime().start(spec.build());
         System.out.println("runs");

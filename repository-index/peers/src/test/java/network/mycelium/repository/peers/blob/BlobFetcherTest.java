@@ -230,7 +230,8 @@ class BlobFetcherTest {
         member(serving(file));
 
         // The stalled request does not time out during the test: its chunk must be requested from the other member.
-        var fetcher = new BlobFetcher(asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofMillis(50));
+        var fetcher =
+                new BlobFetcher(asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofMillis(50));
         assertThat(fetch(fetcher)).isEqualTo(file);
     }
 

@@ -120,7 +120,8 @@ class SwarmTest {
                 for (int k = 0; k < Math.min(NEIGHBOURS, all.size() - 1); k++) {
                     Node other = all.get(random.nextInt(all.size()));
                     if (other != node && pairs.add(Set.of(node, other))) {
-                        connections.add(threads.submit(() -> node.host().connect(other.host().id(), List.<Multiaddr>of())));
+                        connections.add(threads.submit(
+                                () -> node.host().connect(other.host().id(), List.<Multiaddr>of())));
                     }
                 }
             }

@@ -20,8 +20,8 @@ public record RaftConfig(
         int uncommittedBytes,
         int trailingEntries,
         int chunkBytes) {
-    public static final RaftConfig DEFAULT = new RaftConfig(
-            Duration.ofMillis(250), Duration.ofMillis(750), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
+    public static final RaftConfig DEFAULT =
+            new RaftConfig(Duration.ofMillis(250), Duration.ofMillis(750), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     public RaftConfig {
         if (heartbeat.toMillis() < 1 || electionTimeout.compareTo(heartbeat.multipliedBy(2)) < 0) {
@@ -29,5 +29,4 @@ public record RaftConfig(
                     + electionTimeout + " beside " + heartbeat);
         }
     }
-
 }

@@ -87,7 +87,8 @@ public final class SporeProcess {
     private void serve(int number, Path folder) throws Exception {
         Swarm swarm = swarm(number);
         swarm.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/" + ports.get(number))));
-        var log = SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new SecureRandom()::nextLong);
+        var log =
+                SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new SecureRandom()::nextLong);
         Configuration members =
                 Configuration.of(members().stream().map(PeerId::toString).toArray(String[]::new));
         TestClients.on(swarm, group(Optional.of(TestGroup.member(swarm, members, log))));

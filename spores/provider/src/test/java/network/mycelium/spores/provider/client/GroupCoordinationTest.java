@@ -271,16 +271,21 @@ class GroupCoordinationTest {
         String key = "mine" + session.id();
         long revision;
         try {
-            revision = session.commit(Transaction.of(new Put(key, bytes("1"), true))).revision();
+            revision = session.commit(Transaction.of(new Put(key, bytes("1"), true)))
+                    .revision();
         } catch (CoordinationException e) {
             assertThat(session.left()).as(e.getMessage()).isZero();
             return Optional.empty();
         }
-        List<Event> events = coordination.watch(Range.of(key), revision).next(life.plus(Transactions.STEP).plusSeconds(1));
+        List<Event> events = coordination
+                .watch(Range.of(key), revision)
+                .next(life.plus(Transactions.STEP).plusSeconds(1));
         if (session.left().isZero()) {
             return Optional.empty();
         }
-        assertThat(events).as("the key stays while its holder counts on the session").isEmpty();
+        assertThat(events)
+                .as("the key stays while its holder counts on the session")
+                .isEmpty();
         return Optional.of(new Keyed(session, Range.of(key), revision));
     }
 
@@ -294,7 +299,9 @@ class GroupCoordinationTest {
 
         group.host(9).close();
         List<Event> events = on(8).watch(keyed.key(), keyed.revision()).next(LONG);
-        assertThat(session.left()).as("the holder gives up before the group does").isZero();
+        assertThat(session.left())
+                .as("the holder gives up before the group does")
+                .isZero();
         assertThat(events).extracting(event -> event.value().isPresent()).containsExactly(false);
         session.ended().toCompletableFuture().get(60, TimeUnit.SECONDS);
         assertThat(failure(() -> session.commit(Transaction.of())).kind()).isEqualTo(Kind.SESSION_ENDED);

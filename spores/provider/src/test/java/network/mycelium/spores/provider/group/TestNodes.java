@@ -40,8 +40,8 @@ final class TestNodes implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(90);
     static final int GRACE_MILLIS = 1_500;
     private static final String BUNDLE = "network.mycelium.spores";
-    private static final RaftConfig CONFIG = new RaftConfig(
-            Duration.ofMillis(50), Duration.ofMillis(500), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
+    private static final RaftConfig CONFIG =
+            new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(500), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     private final Path folder;
     private final MemoryNetwork network = new MemoryNetwork(1, MemoryNetwork.Conditions.LOCAL);

@@ -42,8 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GroupTest {
     // Shared, so that a reopened log never repeats a salt.
     private static final Random SALTS = new Random(Seeds.first());
-    private static final RaftConfig CONFIG = new RaftConfig(
-            Duration.ofMillis(100), Duration.ofSeconds(1), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
+    private static final RaftConfig CONFIG =
+            new RaftConfig(Duration.ofMillis(100), Duration.ofSeconds(1), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     @TempDir
     Path folder;

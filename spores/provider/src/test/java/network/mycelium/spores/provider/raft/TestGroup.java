@@ -29,8 +29,8 @@ import network.mycelium.testing.Seeds;
 public final class TestGroup implements AutoCloseable {
     // Shared, so that a reopened log never repeats a salt.
     private static final Random SALTS = new Random(Seeds.first());
-    private static final RaftConfig CONFIG = new RaftConfig(
-            Duration.ofMillis(50), Duration.ofMillis(300), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
+    private static final RaftConfig CONFIG =
+            new RaftConfig(Duration.ofMillis(50), Duration.ofMillis(300), 256 << 10, 32, 32 << 20, 5_000, 256 << 10);
 
     private record Member(Group group, SegmentedLog log) {}
 

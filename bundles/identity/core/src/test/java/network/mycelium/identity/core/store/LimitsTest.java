@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -220,7 +219,8 @@ class LimitsTest {
         }
         // Allocated bytes count the work done, whatever else the machine does.
         long first = allocated(() -> items.subList(0, 2_000).forEach(item -> store.offer(item, Sender.DISK, NOW)));
-        long all = first + allocated(() -> items.subList(2_000, 20_000).forEach(item -> store.offer(item, Sender.DISK, NOW)));
+        long all = first
+                + allocated(() -> items.subList(2_000, 20_000).forEach(item -> store.offer(item, Sender.DISK, NOW)));
         long more = allocated(() -> labels(200).forEach(statement -> trust(store, statement, ALICE)));
         assertThat(store.holding().members()).hasSize(10_000);
         assertThat(all).as("loading grows linearly").isLessThan(20 * first);

@@ -118,7 +118,8 @@ class DialTest {
 
     @Test
     void a_dial_that_takes_too_long_is_given_up_with_what_it_gets_later() throws Exception {
-        try (var a = TwoSwarms.swarm(new TestSettings().dial(Duration.ofMillis(200)).build());
+        try (var a = TwoSwarms.swarm(
+                        new TestSettings().dial(Duration.ofMillis(200)).build());
                 var two = new TwoSwarms()) {
             var gate = new Turnstile();
             a.gates().add(gate);

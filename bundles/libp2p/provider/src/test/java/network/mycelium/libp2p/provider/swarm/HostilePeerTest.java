@@ -223,7 +223,7 @@ class HostilePeerTest {
                     assertThat(e).hasMessageContaining("clos");
                 }
             });
-            assertServedBeside(two,  () -> pings.write(new byte[32], 0, 32));
+            assertServedBeside(two, () -> pings.write(new byte[32], 0, 32));
             flooder.disconnect(two.b.id());
             assertNothingIsHeld(two.b);
         }
@@ -232,7 +232,7 @@ class HostilePeerTest {
     @Test
     void a_flood_of_connections_leaves_the_others_served() throws Exception {
         try (var two = new TwoSwarms()) {
-            assertServedBeside(two,  () -> {
+            assertServedBeside(two, () -> {
                 try (var stranger = TwoSwarms.swarm(Settings.DEFAULT)) {
                     stranger.connect(two.b.id(), two.b.addresses());
                 }
@@ -247,7 +247,7 @@ class HostilePeerTest {
                 var flooder = TwoSwarms.swarm(Settings.DEFAULT)) {
             // A varint of almost 2^63 where a protocol's name is expected.
             byte[] huge = {-1, -1, -1, -1, -1, -1, -1, -1, 127};
-            assertServedBeside(two,  () -> {
+            assertServedBeside(two, () -> {
                 try (Stream stream =
                         flooder.connect(two.b.id(), two.b.addresses()).open("/ipfs/id/1.0.0")) {
                     stream.write(huge, 0, huge.length);

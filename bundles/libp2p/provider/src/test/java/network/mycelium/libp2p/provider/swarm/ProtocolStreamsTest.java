@@ -59,7 +59,8 @@ class ProtocolStreamsTest {
 
     @Test
     void a_stream_whose_protocol_is_named_byte_by_byte_ends_when_the_time_for_that_is_over() throws Exception {
-        try (var two = new TwoSwarms(new TestSettings().handshake(Duration.ofSeconds(2)).build());
+        try (var two = new TwoSwarms(
+                        new TestSettings().handshake(Duration.ofSeconds(2)).build());
                 var peer = HostilePeer.noise(HostileFramesTest.address(two.b))) {
             Thread end = Thread.startVirtualThread(() -> awaitReset(peer));
             byte[] proposal = HostilePeer.open(1, Ping.PROTOCOL);
@@ -75,7 +76,8 @@ class ProtocolStreamsTest {
     void protocols_that_are_taken_back_share_a_limit_once_there_is_one() throws Exception {
         // With a second for each of them, the test would run into its timeout.
         int protocols = 400;
-        try (var two = new TwoSwarms(new TestSettings().drain(Duration.ofMinutes(10)).build())) {
+        try (var two =
+                new TwoSwarms(new TestSettings().drain(Duration.ofMinutes(10)).build())) {
             Connection connection = two.connect();
             var begun = new CountDownLatch(protocols);
             List<AutoCloseable> offers = new ArrayList<>();
@@ -105,7 +107,8 @@ class ProtocolStreamsTest {
     @Test
     void a_protocol_that_is_taken_back_waits_for_requests_and_not_for_idle_streams() throws Exception {
         // Who waited for the one that rests would wait until the test has failed.
-        try (var two = new TwoSwarms(new TestSettings().drain(Duration.ofMinutes(10)).build())) {
+        try (var two =
+                new TwoSwarms(new TestSettings().drain(Duration.ofMinutes(10)).build())) {
             var begun = new CountDownLatch(1);
             AutoCloseable offer = two.b.handle(HOLD, stream -> {
                 for (byte[] request; (request = Delimited.readOrEnd(stream.input(), 100)) != null; ) {

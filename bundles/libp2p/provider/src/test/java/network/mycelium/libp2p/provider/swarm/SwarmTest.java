@@ -348,7 +348,8 @@ class SwarmTest {
                         .isEqualTo("/noise");
             }
             await().until(() -> a.connections().isEmpty());
-            try (var after = new Swarm(key, new TestSettings().securities("/tls/1.0.0").build(), new PeerBook()).start()) {
+            try (var after =
+                    new Swarm(key, new TestSettings().securities("/tls/1.0.0").build(), new PeerBook()).start()) {
                 after.listenOn(List.of(any), port);
                 for (int i = 0; i < 2; i++) {
                     assertThat(a.connect(after.id(), after.addresses()).security())
@@ -361,7 +362,8 @@ class SwarmTest {
 
     @Test
     void a_handshake_that_goes_on_byte_by_byte_ends_when_its_time_is_over() throws Exception {
-        try (var b = TwoSwarms.swarm(new TestSettings().handshake(Duration.ofMillis(300)).build())) {
+        try (var b = TwoSwarms.swarm(
+                new TestSettings().handshake(Duration.ofMillis(300)).build())) {
             b.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
             int port = Integer.parseInt(
                     b.addresses().getFirst().value(Protocol.TCP).orElseThrow());

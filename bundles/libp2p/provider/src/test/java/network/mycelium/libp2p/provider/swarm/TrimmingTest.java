@@ -114,7 +114,8 @@ class TrimmingTest {
 
     @Test
     void a_connection_on_which_the_peer_opens_no_more_streams_ends_when_there_are_none() throws Exception {
-        Settings lively = new TestSettings().heartbeat(java.time.Duration.ofMillis(100)).build();
+        Settings lively =
+                new TestSettings().heartbeat(java.time.Duration.ofMillis(100)).build();
         try (var two = new TwoSwarms(lively);
                 var peer = from(two.b, 2)) {
             peer.behave();

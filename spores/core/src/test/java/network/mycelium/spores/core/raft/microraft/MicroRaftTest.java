@@ -49,5 +49,4 @@ class MicroRaftTest {
     void some_partitions_leave_followers_behind_for_ever() {
         assertThat(survive(1_922)).containsExactly(370L, 370L, 420L, 370L, 420L);
     }
-
 }
