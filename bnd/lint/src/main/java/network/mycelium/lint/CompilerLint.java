@@ -118,6 +118,8 @@ public final class CompilerLint {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         List<String> options = new ArrayList<>(OPTIONS);
         options.addAll(List.of(
+                "--release",
+                "25",
                 "-classpath",
                 module.resolve("target/classes")
                         + File.pathSeparator
