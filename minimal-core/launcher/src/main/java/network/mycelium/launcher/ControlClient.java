@@ -35,8 +35,12 @@ import java.util.regex.Pattern;
 /// terminal as it is pressed. The client: 4 input, of which a frame without bytes is the end, 5 columns and rows and,
 /// before such input, the terminal's type; no columns if there is none. When the client goes away its command is
 /// cancelled.
+///
+/// Before its request the client writes -2 and its working directory as a word, and the node confirms with one byte.
+/// A node of an earlier version closes the connection there; the client then connects again and leaves that out.
 final class ControlClient {
     static final int SESSION = -1;
+    private static final int DIRECTORY = -2;
     static final int INPUT = 4;
     static final int SIZE = 5;
     private static final int MAX_FRAME = 1 << 20;
@@ -84,7 +88,8 @@ final class ControlClient {
         return more;
     }
 
-    /// Files of options are where the caller stands, and the node stands elsewhere. So is that of a backup.
+    /// Makes the paths of file options and of a backup absolute. This serves nodes and components of earlier versions,
+    /// which do not know the caller's working directory.
     static List<String> fromHere(List<String> given) {
         List<String> words = new ArrayList<>(given);
         boolean isBackup = given.size() > 2 && given.subList(0, 2).equals(BACKUP);
@@ -101,9 +106,9 @@ final class ControlClient {
         return words;
     }
 
-    /// But for the standard input and what is on the web.
+    /// Except for the standard input and URLs.
     private static String absolute(String file) {
-        return file.isEmpty() || file.equals("-") || file.contains("://")
+        return file.isEmpty() || file.equals("-") || file.matches("[a-z][a-z0-9+.-]+:.*")
                 ? file
                 : Path.of(file).toAbsolutePath().toString();
     }
@@ -119,7 +124,7 @@ final class ControlClient {
         Duration patience = words.getFirst().equals(COMPLETION) ? Duration.ZERO : NodeFinder.PATIENCE;
         // Closed last of all: whatever happens, the terminal is as it was.
         try (var keys = new Keys();
-                var channel = NodeFinder.find(home, patience, () -> connect(home))) {
+                var channel = open(home, patience)) {
             var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
             var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
             if (words.equals(List.of("shell"))) {
@@ -154,6 +159,24 @@ final class ControlClient {
         }
     }
 
+    /// Connects to the node and sends it the working directory, if it accepts one.
+    private static SocketChannel open(Path home, Duration patience) throws LaunchException, IOException {
+        SocketChannel channel = NodeFinder.find(home, patience, () -> connect(home));
+        try {
+            var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
+            out.writeInt(DIRECTORY);
+            writeWord(out, Path.of("").toAbsolutePath().toString());
+            out.flush();
+            if (channel.read(ByteBuffer.allocate(1)) == 1) {
+                return channel;
+            }
+        } catch (IOException e) {
+            System.getLogger(ControlClient.class.getName()).log(Level.DEBUG, "the node refused the directory", e);
+        }
+        channel.close();
+        return NodeFinder.find(home, patience, () -> connect(home));
+    }
+
     private static SocketChannel connect(Path home) throws LaunchException {
         Path pointer = home.resolve("run/control");
         try {
@@ -173,11 +196,15 @@ final class ControlClient {
     private static void send(DataOutputStream out, List<String> words) throws IOException {
         out.writeInt(words.size());
         for (String word : words) {
-            byte[] encoded = word.getBytes(StandardCharsets.UTF_8);
-            out.writeInt(encoded.length);
-            out.write(encoded);
+            writeWord(out, word);
         }
         out.flush();
+    }
+
+    private static void writeWord(DataOutputStream out, String word) throws IOException {
+        byte[] encoded = word.getBytes(StandardCharsets.UTF_8);
+        out.writeInt(encoded.length);
+        out.write(encoded);
     }
 
     /// On a thread that does not keep the process.

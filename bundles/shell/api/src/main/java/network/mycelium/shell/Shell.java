@@ -3,6 +3,7 @@ package network.mycelium.shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import network.mycelium.node.command.Access;
@@ -45,7 +46,13 @@ public interface Shell {
     /// @param key by what the caller is known for certain: a user of this machine, the fingerprint of an SSH key, a
     ///     peer id, an order's number, a token's
     /// @param access which commands it may give
-    record User(String name, String key, Access access, Origin origin) {
+    /// @param directory the caller's working directory on this machine: relative paths in commands start there
+    record User(String name, String key, Access access, Origin origin, Path directory) {
+        /// A caller without a working directory on this machine: relative paths start in the node's.
+        public User(String name, String key, Access access, Origin origin) {
+            this(name, key, access, origin, Path.of("").toAbsolutePath());
+        }
+
         /// Whether this is the node's own shell: its terminal, its control socket, or SSH with full access. Only
         /// there are commands given that handle its keys and files, and those of other bundles.
         public boolean local() {

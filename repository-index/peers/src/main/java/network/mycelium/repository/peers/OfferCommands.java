@@ -50,7 +50,7 @@ public final class OfferCommands implements CommandGroup {
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         NetworkRepository all = NetworkIdentity.needed(repository);
         return switch (command) {
-            case "publish" -> publish(all, Path.of(a.word(0)).toAbsolutePath(), a.word(1));
+            case "publish" -> publish(all, a.path(0), a.word(1));
             case "repositories" -> repositories(all);
             default -> throw new IllegalArgumentException("There is no command " + command);
         };

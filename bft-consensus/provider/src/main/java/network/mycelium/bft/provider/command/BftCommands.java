@@ -115,7 +115,7 @@ public final class BftCommands implements CommandGroup {
             case "vote" -> vote(here, a.word(0), a.word(1));
             case "propose" -> propose(a);
             case "decisions" -> decisions(part(here));
-            case "proof" -> proof(part(here), a.word(0), Path.of(a.word(1)));
+            case "proof" -> proof(part(here), a.word(0), a.path(1));
             case "evidence" -> evidence(here);
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
@@ -262,7 +262,7 @@ public final class BftCommands implements CommandGroup {
 
     private Object propose(Arguments a) throws Exception {
         Statements said = NetworkIdentity.needed(statements);
-        said.publish(a.word(0), a.word(1), Files.readAllBytes(Path.of(a.word(2))), LIFE);
+        said.publish(a.word(0), a.word(1), Files.readAllBytes(a.path(2)), LIFE);
         return said.told(a.word(0), a.word(1));
     }
 

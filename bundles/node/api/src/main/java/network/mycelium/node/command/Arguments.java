@@ -13,18 +13,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The words after a command: options that begin with `--`, and the rest. After a `--` alone all are words.
 public final class Arguments {
     private static final int MAX_LINE = 64 << 10;
+    /// A scheme has two letters at least: one letter is a drive.
+    private static final Pattern URL = Pattern.compile("[a-z][a-z0-9+.-]+:");
 
     private final List<String> words = new ArrayList<>();
     private final Map<String, List<String>> options = new HashMap<>();
     private final InputStream input;
+    private final Path directory;
 
-    private Arguments(InputStream input) {
+    private Arguments(InputStream input, Path directory) {
         this.input = input;
+        this.directory = directory.toAbsolutePath();
     }
 
     /// @param flags options without a value
@@ -33,7 +38,21 @@ public final class Arguments {
     /// @throws UsageException if they are not what the command takes
     public static Arguments parse(
             Object[] given, int least, int most, Set<String> flags, Set<String> valued, InputStream input) {
-        var arguments = new Arguments(input);
+        return parse(given, least, most, flags, valued, input, Path.of(""));
+    }
+
+    /// The same for a caller whose working directory is not the node's.
+    ///
+    /// @param directory against which [#path(String)] resolves relative paths
+    public static Arguments parse(
+            Object[] given,
+            int least,
+            int most,
+            Set<String> flags,
+            Set<String> valued,
+            InputStream input,
+            Path directory) {
+        var arguments = new Arguments(input, directory);
         for (int i = 0; i < given.length; i++) {
             String word = String.valueOf(given[i]);
             if (word.equals("--")) {
@@ -138,6 +157,27 @@ public final class Arguments {
         return words;
     }
 
+    /// Resolves a path against the caller's working directory. Commands use this in place of `Path.of`, which would
+    /// resolve it against the node's.
+    ///
+    /// @return an absolute path
+    public Path path(String name) {
+        return directory.resolve(name);
+    }
+
+    /// The argument at a position, as [#path(String)] resolves it.
+    ///
+    /// @throws UsageException if there are not so many
+    public Path path(int i) {
+        return path(word(i));
+    }
+
+    /// For an argument that is a URL or a path: returns a URL (`https://...`, `file:...`, `mvn:...`) unchanged, and a
+    /// path as [#path(String)] resolves it.
+    public String location(String urlOrPath) {
+        return URL.matcher(urlOrPath).lookingAt() ? urlOrPath : path(urlOrPath).toString();
+    }
+
     /// What the command may read: its caller's input, asked for with the first byte.
     public InputStream input() {
         return input;
@@ -147,7 +187,7 @@ public final class Arguments {
     /// nobody sees a secret in the list of processes.
     public String firstLineOf(String file) throws IOException {
         if (!file.equals("-")) {
-            Path path = Path.of(file).toAbsolutePath();
+            Path path = path(file);
             try (InputStream in = Files.newInputStream(path)) {
                 return firstLine(in, path.toString());
             }
@@ -163,7 +203,7 @@ public final class Arguments {
         if (file.equals("-")) {
             return content(input, "the standard input", limit);
         }
-        Path path = Path.of(file).toAbsolutePath();
+        Path path = path(file);
         try (InputStream in = Files.newInputStream(path)) {
             return content(in, path.toString(), limit);
         }

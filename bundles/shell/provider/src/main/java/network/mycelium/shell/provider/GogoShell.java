@@ -89,7 +89,7 @@ public final class GogoShell implements Shell {
     void interact(Terminal terminal, User user, Consumer<Console> begins) throws InterruptedException {
         boot.await();
         var shown = new TerminalStream(terminal.output());
-        try (CommandSession session = session(terminal.input(), print(shown), print(shown))) {
+        try (CommandSession session = session(terminal.input(), print(shown), print(shown), user)) {
             session.put(WHAT_IS_MISSING, (Function) (in, words) -> missing(in, words, user));
             var console = new Console(context, terminal, this, session, user);
             begins.accept(console);
@@ -152,7 +152,7 @@ public final class GogoShell implements Shell {
         }
         // For the record as it was given: Gogo may change the list.
         List<String> arguments = List.copyOf(called.arguments());
-        Optional<CommandFailure> failure = run(called, call.input(in), call.out(), error, call::onCancel);
+        Optional<CommandFailure> failure = run(called, call.input(in), call.out(), error, call::onCancel, user);
         String cancelled = call.end();
         record.end(
                 called.command(),
@@ -173,7 +173,7 @@ public final class GogoShell implements Shell {
         Called load = onDemand.loading(called, user);
         awaitNeeds(load, user);
         record.begin(load.command(), load.arguments(), user);
-        Optional<CommandFailure> failure = run(load, InputStream.nullInputStream(), told, told, onCancel);
+        Optional<CommandFailure> failure = run(load, InputStream.nullInputStream(), told, told, onCancel, user);
         record.end(load.command(), load.arguments(), user, CommandRecord.outcome(failure));
         if (failure.isPresent()) {
             throw failure.get();
@@ -222,8 +222,8 @@ public final class GogoShell implements Shell {
 
     /// @return how it failed
     private Optional<CommandFailure> run(
-            Called called, InputStream in, PrintStream out, PrintStream error, Consumer<Runnable> onCancel) {
-        try (CommandSession session = session(in, out, error)) {
+            Called called, InputStream in, PrintStream out, PrintStream error, Consumer<Runnable> onCancel, User user) {
+        try (CommandSession session = session(in, out, error, user)) {
             onCancel.accept(session::close);
             if (!(session.get(called.command().name()) instanceof Function function)) {
                 return failed("The command " + called.command().name() + " has just gone.", null);
@@ -294,9 +294,10 @@ public final class GogoShell implements Shell {
         return new PrintStream(out, true, StandardCharsets.UTF_8);
     }
 
-    private CommandSession session(InputStream in, PrintStream out, PrintStream error) {
+    private CommandSession session(InputStream in, PrintStream out, PrintStream error, User user) {
         CommandSession session = processor.createSession(in, out, error);
         session.put("SCOPE", "component:repo:node:shell:*");
+        session.currentDir(user.directory());
         return session;
     }
 }

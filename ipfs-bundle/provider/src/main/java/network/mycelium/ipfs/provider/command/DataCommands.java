@@ -87,14 +87,14 @@ public final class DataCommands implements CommandGroup {
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         return switch (command + " " + a.word(0)) {
-            case "block get" -> blockGet(Words.cid(a, 1), Words.fresh(a.word(2)));
+            case "block get" -> blockGet(Words.cid(a, 1), Words.fresh(a, a.word(2)));
             case "block put" -> blockPut(Words.existing(a, 1), codec(a, Multicodec.RAW));
             case "block stat" -> blockStat(Words.cid(a, 1));
             case "block rm" -> blockRemove(a);
             case "dag get" -> get(Words.path(a, 1));
             case "dag put" -> put(Words.existing(a, 1), codec(a, Multicodec.DAG_CBOR), pin(a));
             case "dag import" -> load(Words.existing(a, 1), pin(a));
-            case "dag export" -> export(a, Words.fresh(a.word(2)), new Progress(a, out));
+            case "dag export" -> export(a, Words.fresh(a, a.word(2)), new Progress(a, out));
             default -> throw new UsageException("There is no `ipfs %s %s`.".formatted(command, a.word(0)));
         };
     }

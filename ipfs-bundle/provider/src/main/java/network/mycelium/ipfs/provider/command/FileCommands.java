@@ -197,7 +197,7 @@ public final class FileCommands implements CommandGroup {
         String last =
                 path.names().isEmpty() ? path.root().toString() : path.names().getLast();
         String name = a.word(1, last + (a.has("--tar") ? ".tar" : ""));
-        Path file = Words.fresh(name);
+        Path file = Words.fresh(a, name);
         List<String> leftOut;
         try (Reading reading = node.content().read(node.patience())) {
             Cid cid = reading.find(path);

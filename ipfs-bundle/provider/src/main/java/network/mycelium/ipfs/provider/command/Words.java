@@ -26,15 +26,15 @@ final class Words {
 
     /// A file or folder of the machine where the node runs.
     static Path existing(Arguments a, int i) throws IOException {
-        Path file = Path.of(a.word(i)).toAbsolutePath().normalize();
+        Path file = a.path(i).normalize();
         if (!Files.exists(file)) {
             throw new IOException("There is no %s on the node's machine.".formatted(file));
         }
         return file;
     }
 
-    static Path fresh(String name) throws IOException {
-        Path file = Path.of(name).toAbsolutePath().normalize();
+    static Path fresh(Arguments a, String name) throws IOException {
+        Path file = a.path(name).normalize();
         if (Files.exists(file)) {
             throw new IOException("%s is there already. Give another name, or move it away.".formatted(file));
         }

@@ -88,9 +88,9 @@ public final class RepositoryCommands implements CommandGroup {
             case "list" -> sources(index.sources());
             case "refresh" -> sources(index.refresh());
             case "add" -> add(a);
-            case "remove" -> remove(a.word(0, RepositoryCommands::location));
+            case "remove" -> remove(location(a));
             case "search" -> search(a.word(0, ""));
-            case "keygen" -> publisher.generateKey(Path.of(a.word(0)));
+            case "keygen" -> publisher.generateKey(a.path(0));
             case "publish" -> publish(a);
             case "verify" -> verify(a);
             case "export" -> export(a);
@@ -123,17 +123,19 @@ public final class RepositoryCommands implements CommandGroup {
     }
 
     private Object add(Arguments arguments) throws RepositoryException {
-        URI location = arguments.word(0, RepositoryCommands::location);
+        URI location = location(arguments);
         Optional<String> key = arguments.has("--unsigned")
                 ? Optional.empty()
                 : Optional.of(key(arguments, "whose index it is (or accept it --unsigned)"));
         return sources(List.of(index.add(location, key)));
     }
 
-    private static URI location(String text) {
-        return text.matches("[a-z]+:.*")
-                ? URI.create(text)
-                : Path.of(text).toAbsolutePath().toUri();
+    private static URI location(Arguments arguments) {
+        return arguments.word(
+                0,
+                text -> text.matches("[a-z]+:.*")
+                        ? URI.create(text)
+                        : arguments.path(text).toUri());
     }
 
     private Object remove(URI location) throws RepositoryException {
@@ -157,11 +159,11 @@ public final class RepositoryCommands implements CommandGroup {
 
     private Object publish(Arguments arguments) throws RepositoryException {
         List<Path> jars = arguments.words().subList(1, arguments.words().size()).stream()
-                .map(Path::of)
+                .map(arguments::path)
                 .toList();
         Table table = Table.of("bundle", "version", "sha256");
         publisher
-                .publish(Path.of(arguments.word(0)), Path.of(key(arguments, "which private key signs")), jars)
+                .publish(arguments.path(0), arguments.path(key(arguments, "which private key signs")), jars)
                 .forEach(ref -> table.row(ref.symbolicName(), ref.version(), ref.sha256()));
         index.refresh();
         return table;
@@ -170,7 +172,7 @@ public final class RepositoryCommands implements CommandGroup {
     private Object verify(Arguments arguments) throws RepositoryException {
         Table table = Table.of("bundle", "version", "verdict");
         publisher
-                .verify(Path.of(arguments.word(0)), key(arguments, "which publisher signed it"))
+                .verify(arguments.path(0), key(arguments, "which publisher signed it"))
                 .forEach(c -> table.row(
                         c.bundle().symbolicName(),
                         c.bundle().version(),
@@ -180,13 +182,13 @@ public final class RepositoryCommands implements CommandGroup {
 
     private Object export(Arguments arguments) throws RepositoryException {
         publisher.exportArchive(
-                Path.of(arguments.word(0)), key(arguments, "which publisher signed it"), Path.of(arguments.word(1)));
+                arguments.path(0), key(arguments, "which publisher signed it"), arguments.path(1));
         return "Written to " + arguments.word(1) + ".";
     }
 
     private Object importArchive(Arguments arguments) throws RepositoryException {
         String key = key(arguments, "which publisher signed it");
-        Path folder = publisher.importArchive(Path.of(arguments.word(0)), key);
+        Path folder = publisher.importArchive(arguments.path(0), key);
         return sources(List.of(index.add(folder.toUri(), Optional.of(key))));
     }
 }

@@ -62,7 +62,7 @@ public final class BackupCommands implements CommandGroup {
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         Coordination keys = NetworkIdentity.needed(coordination);
-        Path file = Path.of(a.word(0));
+        Path file = a.path(0);
         return switch (command) {
             case "backup" -> backup(keys, file);
             case "restore" -> restore(keys, file);

@@ -53,7 +53,7 @@ public final class SeedCommands implements CommandGroup {
         if (a.words().isEmpty()) {
             return table(all);
         }
-        URI place = SeedSpores.place(a.word(1));
+        URI place = SeedSpores.place(a.location(a.word(1)));
         List<URI> places = new ArrayList<>(all.places());
         boolean known = places.removeIf(one -> one.equals(place) || one.equals(SeedSpores.shared(place)));
         switch (a.word(0)) {

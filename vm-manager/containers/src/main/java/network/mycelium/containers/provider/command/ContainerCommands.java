@@ -1,7 +1,6 @@
 package network.mycelium.containers.provider.command;
 
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -116,7 +115,7 @@ public final class ContainerCommands implements CommandGroup {
             case "stats" -> stats(a.words().isEmpty() ? all() : List.of(container(a.word(0))));
             case "restart" -> restart(a.word(0), false);
             case "stop" -> restart(a.word(0), true);
-            case "copy" -> copy(a.word(0), a.word(1));
+            case "copy" -> copy(a);
             case "logs" -> logs(a, out);
             case "exec" -> exec(a, out);
             case "attach" -> attach(a, out);
@@ -230,16 +229,18 @@ public final class ContainerCommands implements CommandGroup {
                 : "%s starts anew.".formatted(instance);
     }
 
-    private String copy(String from, String to) throws RuntimeFault {
+    private String copy(Arguments a) throws RuntimeFault {
+        String from = a.word(0);
+        String to = a.word(1);
         String[] source = from.split(":", 2);
         String[] target = to.split(":", 2);
         if (source.length == target.length) {
             throw new UsageException("One of the two is CONTAINER:PATH, the other a file of this machine.");
         }
         if (source.length == 2) {
-            container(source[0]).copyOut(source[1], Path.of(to).toAbsolutePath());
+            container(source[0]).copyOut(source[1], a.path(to));
         } else {
-            container(target[0]).copyIn(Path.of(from).toAbsolutePath(), target[1]);
+            container(target[0]).copyIn(a.path(from), target[1]);
         }
         return "%s is copied to %s.".formatted(from, to);
     }

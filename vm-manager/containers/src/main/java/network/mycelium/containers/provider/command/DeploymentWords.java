@@ -55,7 +55,7 @@ final class DeploymentWords {
             if (a.has("--image") || !a.words().isEmpty()) {
                 throw new UsageException("The file names the image and the deployment; leave out the other.");
             }
-            Path file = Path.of(a.option("--file", "")).toAbsolutePath();
+            Path file = a.path(a.option("--file", ""));
             return Document.parse(Files.readString(file)).fields();
         }
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -87,12 +87,12 @@ final class DeploymentWords {
             machine.put("diskGiB", a.number("--disk", 0));
         }
         if (a.has("--user-data")) {
-            machine.put("userData", read(a.option("--user-data", "")));
+            machine.put("userData", Files.readString(a.path(a.option("--user-data", ""))));
         }
         if (a.has("--ssh-key")) {
             List<String> keys = new ArrayList<>();
             for (String file : a.all("--ssh-key")) {
-                keys.addAll(read(file).lines().filter(line -> !line.isBlank()).toList());
+                keys.addAll(Files.readString(a.path(file)).lines().filter(line -> !line.isBlank()).toList());
             }
             machine.put("keys", keys);
         }
@@ -102,10 +102,6 @@ final class DeploymentWords {
         if (a.has(VM) || !machine.isEmpty()) {
             fields.put("machine", machine);
         }
-    }
-
-    private static String read(String file) throws IOException {
-        return Files.readString(Path.of(file).toAbsolutePath());
     }
 
     /// The last part of the image's name.

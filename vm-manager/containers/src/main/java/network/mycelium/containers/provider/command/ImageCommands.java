@@ -78,7 +78,7 @@ public final class ImageCommands implements CommandGroup {
         return switch (command) {
             case "images" -> images();
             case "import" -> {
-                Image image = engine.images().importFrom(Path.of(a.word(0)).toAbsolutePath(), reference(a, 1));
+                Image image = engine.images().importFrom(a.path(0), reference(a, 1));
                 yield "%s is here, and members get it from this node. `container deploy --image %s` runs it."
                         .formatted(image.reference().familiar(), a.word(1));
             }
@@ -92,7 +92,7 @@ public final class ImageCommands implements CommandGroup {
                 if (!a.has("--key") || !a.has("--as")) {
                     throw new UsageException("Say which key, and its public half, as `repo keygen` gave them.");
                 }
-                Path key = Path.of(a.option("--key", "")).toAbsolutePath();
+                Path key = a.path(a.option("--key", ""));
                 engine.images()
                         .sign(
                                 engine.images().find(reference(a, 0), Platform.here()),

@@ -85,7 +85,7 @@ public final class CharterCommands implements CommandGroup {
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         if (command.equals("sign")) {
-            return signExported(Path.of(a.word(0)), NetworkArguments.codes(a));
+            return signExported(a.path(0), NetworkArguments.codes(a));
         }
         Charters office = NetworkIdentity.needed(charters);
         return switch (a.word(0, "")) {
@@ -107,8 +107,8 @@ public final class CharterCommands implements CommandGroup {
             case "pin" -> pin(office, a.word(1));
             case "new-codes" -> newCodes(office, a, out);
             case "check-code" -> checkCode(office, a);
-            case "export" -> export(office, a.word(1), a.word(2));
-            case "import" -> state(office.take(Files.readAllBytes(Path.of(a.word(1)))));
+            case "export" -> export(office, a.word(1), a.path(2));
+            case "import" -> state(office.take(Files.readAllBytes(a.path(1))));
             default -> throw new UsageException("A charter cannot be %s.\n%s".formatted(a.word(0), USAGE));
         };
     }
@@ -226,7 +226,7 @@ public final class CharterCommands implements CommandGroup {
                 throw new UsageException("A time is like 2026-05-01T12:00:00Z, not " + what, e);
             }
         }
-        return new Keep(null, Set.copyOf(Files.readAllLines(Path.of(what))), revocations);
+        return new Keep(null, Set.copyOf(Files.readAllLines(a.path(what))), revocations);
     }
 
     private static Object change(Charters office, Change change, Arguments a, PrintStream out) throws Exception {
@@ -253,7 +253,7 @@ public final class CharterCommands implements CommandGroup {
         List<Charters.RecoveryCode> codes = office.newCodes(number);
         if (!a.has("--preview")) {
             NetworkArguments.writeCodes(
-                    NetworkArguments.ownersFile(Path.of(file)),
+                    NetworkArguments.ownersFile(a.path(file)),
                     codes.stream().map(Charters.RecoveryCode::words).toList());
         }
         var change = new Change.Recovery(
@@ -337,8 +337,8 @@ public final class CharterCommands implements CommandGroup {
         return codes.size() + " of the present charter's recovery codes.";
     }
 
-    private static Object export(Charters office, String hash, String file) throws Exception {
-        Files.write(Path.of(file), office.export(hash));
+    private static Object export(Charters office, String hash, Path file) throws Exception {
+        Files.write(file, office.export(hash));
         return "Written to %s; `network charter import` takes it back when it was signed.".formatted(file);
     }
 }

@@ -2,7 +2,6 @@ package network.mycelium.identity.provider.command;
 
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -95,7 +94,7 @@ public final class DecisionCommands implements CommandGroup {
             case "admit" -> admit(a);
             case "enter" ->
                 "This node is a member of %s."
-                        .formatted(identity.enter(Files.readAllBytes(Path.of(a.word(0))), a.word(1, Multiaddr::parse))
+                        .formatted(identity.enter(Files.readAllBytes(a.path(0)), a.word(1, Multiaddr::parse))
                                 .name());
             case "prove" -> prove(a);
             case "verify-proof" -> verify(a);
@@ -134,14 +133,14 @@ public final class DecisionCommands implements CommandGroup {
     }
 
     private Object prove(Arguments a) throws Exception {
-        Files.write(Path.of(a.word(2)), NetworkIdentity.needed(statements).prove(a.word(0), a.word(1)));
+        Files.write(a.path(2), NetworkIdentity.needed(statements).prove(a.word(0), a.word(1)));
         return "Written to %s; `mycelium verify-proof` checks it anywhere.".formatted(a.word(2));
     }
 
     private Object verify(Arguments a) throws Exception {
-        Proven proven = identity.verify(Files.readAllBytes(Path.of(a.word(0))));
+        Proven proven = identity.verify(Files.readAllBytes(a.path(0)));
         if (a.has("--genesis")) {
-            String network = Hash.sha256(Files.readAllBytes(Path.of(a.option("--genesis", ""))))
+            String network = Hash.sha256(Files.readAllBytes(a.path(a.option("--genesis", ""))))
                     .toString();
             if (!network.equals(proven.network().id())) {
                 throw new UsageException("The proof is of the network %s, not of %s."

@@ -152,7 +152,7 @@ public final class MembershipCommands implements CommandGroup {
             case "leave" -> leave(a.has("--force"));
             case "members" -> members();
             case "recover-network" -> recoverNetwork(a);
-            case "genesis" -> genesis(a.word(0));
+            case "genesis" -> genesis(a.path(0));
             case "alone" -> alone();
             case "revoke" -> revoke(a.word(0));
             case "readmit" -> readmit(a.word(0), a.word(1, PeerId::parse));
@@ -177,7 +177,7 @@ public final class MembershipCommands implements CommandGroup {
         boolean recovery = !arguments.has("--no-recovery");
         String file = arguments.option("--recovery-file", "");
         // Before the network is there, so that its codes do not get lost for a typing error.
-        Path codes = file.isEmpty() ? null : NetworkArguments.ownersFile(Path.of(file));
+        Path codes = file.isEmpty() ? null : NetworkArguments.ownersFile(arguments.path(file));
         NetworkIdentity.Founding founding = identity.init(name, recovery);
         Map<String, Object> values = describe(founding.network());
         if (!recovery) {
@@ -204,7 +204,7 @@ public final class MembershipCommands implements CommandGroup {
 
     private Object recoverNetwork(Arguments arguments) throws Exception {
         Network network = identity.recoverNetwork(
-                Files.readAllBytes(Path.of(arguments.word(0))),
+                Files.readAllBytes(arguments.path(0)),
                 arguments.word(1, Multiaddr::parse),
                 arguments.option("--name", "recovered"),
                 NetworkArguments.codes(arguments));
@@ -212,8 +212,8 @@ public final class MembershipCommands implements CommandGroup {
                 .formatted(network.name());
     }
 
-    private Object genesis(String file) throws Exception {
-        Files.write(Path.of(file), identity.genesis());
+    private Object genesis(Path file) throws Exception {
+        Files.write(file, identity.genesis());
         return "Written to %s; keep it with the recovery codes.".formatted(file);
     }
 
@@ -233,7 +233,7 @@ public final class MembershipCommands implements CommandGroup {
         if (file.isEmpty()) {
             return ticket;
         }
-        URI place = SeedSpores.place(file);
+        URI place = SeedSpores.place(arguments.location(file));
         NetworkIdentity.needed(seeds).offer(place, "", ticket);
         return "Written to %s; `network join --seed-spore` reads it from there or from a web server."
                 .formatted(place.getScheme().equals("file") ? Path.of(place) : place);
@@ -255,7 +255,7 @@ public final class MembershipCommands implements CommandGroup {
         String file = arguments.option("--ticket-file", arguments.word(0, "").equals("-") ? "-" : "");
         String ticket = file.isEmpty() ? arguments.word(0, "") : arguments.firstLineOf(file);
         String seed = arguments.option("--seed-spore", "");
-        return seed.isEmpty() ? ticket : ticket + "\n" + seed(SeedSpores.place(seed));
+        return seed.isEmpty() ? ticket : ticket + "\n" + seed(SeedSpores.place(arguments.location(seed)));
     }
 
     private static String seed(URI place) throws IOException {

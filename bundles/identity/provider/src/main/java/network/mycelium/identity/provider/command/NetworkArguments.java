@@ -30,7 +30,7 @@ final class NetworkArguments {
         if (from.equals("-")) {
             return List.of(arguments.firstLineOf(from));
         }
-        return Files.readAllLines(Path.of(from)).stream()
+        return Files.readAllLines(arguments.path(from)).stream()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();

@@ -2,7 +2,6 @@ package network.mycelium.identity.provider.command;
 
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -79,7 +78,7 @@ public final class StatementCommands implements CommandGroup {
             case "approve" -> approve(said, a.word(0), a.word(1));
             case "endorse" -> a.has("--signed-by") ? endorseAll(said, a.option("--signed-by", "")) : endorse(said, a);
             case "export-proposal" -> export(said, a);
-            case "import-proposal" -> table(said.take(Files.readAllBytes(Path.of(a.word(0)))));
+            case "import-proposal" -> table(said.take(Files.readAllBytes(a.path(0))));
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
     }
@@ -146,7 +145,7 @@ public final class StatementCommands implements CommandGroup {
     }
 
     private static Object export(Statements said, Arguments a) throws Exception {
-        Files.write(Path.of(a.word(2)), said.export(a.word(0), a.word(1)));
+        Files.write(a.path(2), said.export(a.word(0), a.word(1)));
         return "Written to %s; `network import-proposal` takes it on the other node.".formatted(a.word(2));
     }
 }

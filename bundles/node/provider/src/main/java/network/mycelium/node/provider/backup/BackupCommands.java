@@ -77,7 +77,7 @@ public final class BackupCommands implements CommandGroup {
 
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws IOException {
-        Path file = Path.of(a.word(0)).toAbsolutePath().normalize();
+        Path file = a.path(0).normalize();
         if (file.startsWith(home)) {
             throw new UsageException(
                     "%s is in the node home, and would be lost with it. Name a file elsewhere.".formatted(file));

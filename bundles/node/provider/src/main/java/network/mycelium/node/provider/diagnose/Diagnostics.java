@@ -79,7 +79,7 @@ public final class Diagnostics implements CommandGroup {
         if (!a.has("--file")) {
             return all;
         }
-        Path file = Path.of(a.option("--file", "")).toAbsolutePath();
+        Path file = a.path(a.option("--file", ""));
         AtomicFiles.writePrivate(
                 file,
                 to -> Report.write(to, settings.secrets(), report -> {

@@ -230,7 +230,13 @@ public final class CommandGroups {
         Set<String> flags = new HashSet<>(command.flags());
         flags.addAll(List.of("--json", OnDemand.YES));
         Arguments arguments = Arguments.parse(
-                given.toArray(), command.least(), command.most(), flags, command.valued(), session.getKeyboard());
+                given.toArray(),
+                command.least(),
+                command.most(),
+                flags,
+                command.valued(),
+                session.getKeyboard(),
+                session.currentDir());
         Object result = group.run(command.name(), arguments, out);
         if (result != null && arguments.has("--json")) {
             Pieces.write(out, result);

@@ -18,6 +18,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ public final class ControlSocket {
     private static final int MAX_CONNECTIONS = 16;
     /// In place of a number of words: a session.
     private static final int SESSION = -1;
+    /// Before the request: the client's working directory follows.
+    private static final int DIRECTORY = -2;
 
     private static final int OUTPUT = 1;
     private static final int ERROR = 2;
@@ -50,10 +53,6 @@ public final class ControlSocket {
     private static final int SEND_INPUT = 6;
     /// Longest path of a Unix socket on any of the supported systems.
     private static final int MAX_PATH = 100;
-
-    /// Whoever can open the socket owns the node.
-    private static final Shell.User OWNER =
-            new Shell.User("operator", System.getProperty("user.name"), Access.FULL, Shell.Origin.CONTROL_SOCKET);
 
     private final Shell shell;
     private final ServerSocketChannel server;
@@ -116,7 +115,16 @@ public final class ControlSocket {
             var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(client)));
             var answer = new DataOutputStream(Channels.newOutputStream(client));
             int count = in.readInt();
-            int exit = count == SESSION ? interact(in, answer) : execute(words(in, count), in, answer);
+            Path directory = Path.of("").toAbsolutePath();
+            if (count == DIRECTORY) {
+                directory = directory(word(in));
+                answer.writeByte(0);
+                count = in.readInt();
+            }
+            // Whoever can open the socket owns the node.
+            var owner = new Shell.User(
+                    "operator", System.getProperty("user.name"), Access.FULL, Shell.Origin.CONTROL_SOCKET, directory);
+            int exit = count == SESSION ? interact(in, answer, owner) : execute(words(in, count), in, answer, owner);
             synchronized (answer) {
                 answer.writeByte(EXIT);
                 answer.writeInt(4);
@@ -129,18 +137,26 @@ public final class ControlSocket {
         }
     }
 
-    private int execute(List<String> words, DataInputStream in, DataOutputStream answer) {
+    private static Path directory(String name) throws IOException {
+        try {
+            return Path.of(name).toAbsolutePath();
+        } catch (InvalidPathException e) {
+            throw new IOException("invalid working directory: " + e.getMessage(), e);
+        }
+    }
+
+    private int execute(List<String> words, DataInputStream in, DataOutputStream answer, Shell.User owner) {
         try (var input = new ControlInput(in, terminal -> request(answer, terminal))) {
-            Shell.Call call = shell.begin(words, input, new Frames(answer, OUTPUT), new Frames(answer, ERROR), OWNER);
+            Shell.Call call = shell.begin(words, input, new Frames(answer, OUTPUT), new Frames(answer, ERROR), owner);
             input.start(() -> call.cancel("its caller went away"));
             return call.await();
         }
     }
 
-    private int interact(DataInputStream in, DataOutputStream answer) throws IOException {
+    private int interact(DataInputStream in, DataOutputStream answer, Shell.User owner) throws IOException {
         var screen = new Shell.Screen(word(in), in.readUnsignedShort(), in.readUnsignedShort());
         try (var input = new ControlInput(in, terminal -> request(answer, terminal))) {
-            Shell.Session session = shell.open(input, new Frames(answer, OUTPUT), screen, OWNER);
+            Shell.Session session = shell.open(input, new Frames(answer, OUTPUT), screen, owner);
             input.start(new ControlInput.Listener() {
                 @Override
                 public void resized(int columns, int rows) {
