@@ -39,7 +39,7 @@ record BuiltModule(String path, Path classes, Attributes headers) {
             Path classes = folder.resolve("target/classes");
             Path manifest = classes.resolve("META-INF/MANIFEST.MF");
             if (!Files.exists(manifest)) {
-                throw new IllegalStateException(module.group(1) + " was not built; build all with: mvn package");
+                throw new IllegalStateException(module.group(1) + " was not built; run ./mycelium test AREA");
             }
             try (var in = Files.newInputStream(manifest)) {
                 Path own = classes.resolve("network/mycelium");

@@ -29,7 +29,7 @@ class CommandLineIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"build", "test", "demo", "new", "dist", "bench", "site"})
+    @ValueSource(strings = {"build", "test", "lint", "demo", "new", "dist", "bench", "site"})
     void a_home_is_refused_where_it_would_mean_nothing(String command) throws Exception {
         Result result = run(ForeignPeers.checkout().resolve("mycelium"), "--home", "/nowhere", command);
 
@@ -42,6 +42,10 @@ class CommandLineIT {
             strings = {
                 "mycelium --home",
                 "mycelium build --nonsense",
+                "mycelium test nonsense",
+                "mycelium test core KillIT",
+                "mycelium test --all core",
+                "mycelium lint nonsense",
                 "scripts/dev",
                 "scripts/dev --nonsense",
                 "scripts/new Not-A-Name",

@@ -21,7 +21,7 @@ class CompilerLintTest {
     @Test
     void warnings_of_javac_and_errorprone_are_listed_for_source_and_tests_until_they_are_fixed() throws IOException {
         write("src/main/java/a/Raw.java", "package a;\nclass Raw { java.util.List list; }");
-        write("src/test/java/a/RawTest.java", "package a;\nclass RawTest { private int unused; }");
+        write("src/test/java/a/RawTest.java", "package a;\nclass RawTest { private int count; }");
         for (int run = 0; run < 2; run++) {
             assertThat(CompilerLint.check(module))
                     .satisfiesExactlyInAnyOrder(
@@ -44,7 +44,7 @@ class CompilerLintTest {
         assertThat(CompilerLint.check(module)).isEmpty();
 
         built();
-        write("src/test/java/a/OneTest.java", "package a;\nclass OneTest extends Fixture { private int unused; }");
+        write("src/test/java/a/OneTest.java", "package a;\nclass OneTest extends Fixture { private int count; }");
         assertThat(CompilerLint.check(module)).singleElement().asString().contains("[UnusedVariable]");
     }
 
