@@ -1,6 +1,7 @@
 package network.mycelium.node.setting;
 
-import java.io.ByteArrayInputStream;
+import static network.mycelium.node.setting.XmlElements.text;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -11,23 +12,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /// The settings of one pid.
 ///
 /// @param isFactory whether it takes one configuration for each name
 /// @param settings by their names, in the order of the description
-public record Metatype(boolean isFactory, Map<String, Setting> settings) {
+/// @param implicit those that only [ComponentDescriptions] give: properties and the targets of references
+/// @param isOpen whether no metatype describes the PID, so that it takes any key, with or without a factory's name
+public record Metatype(
+        boolean isFactory, Map<String, Setting> settings, Map<String, Setting> implicit, boolean isOpen) {
     /// The folder of a bundle that has the descriptions, each a file `*.xml`.
     public static final String FOLDER = "OSGI-INF/metatype";
 
-    private static final int MAX_DOCUMENT = 1 << 20;
+    /// Of a PID that a bundle uses and does not describe.
+    public static final Metatype OPEN = new Metatype(false, Map.of(), Map.of(), true);
+
+    private static final List<String> RESERVED = List.of(
+            "service.pid",
+            "service.factoryPid",
+            "service.bundleLocation",
+            "service.id",
+            "component.name",
+            "component.id");
 
     public Metatype {
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+        implicit = Map.copyOf(implicit);
+    }
+
+    /// One that takes these settings only.
+    public Metatype(boolean isFactory, Map<String, Setting> settings) {
+        this(isFactory, settings, Map.of(), false);
     }
 
     /// That of a pid; `PID~NAME` has that of its factory `PID`.
@@ -35,11 +51,39 @@ public record Metatype(boolean isFactory, Map<String, Setting> settings) {
         return Optional.ofNullable(all.get(pid.split("~", 2)[0]));
     }
 
+    /// Whether OSGi sets that key itself, so that nobody else may.
+    public static boolean isReserved(String key) {
+        return RESERVED.stream().anyMatch(key::equalsIgnoreCase);
+    }
+
+    /// Whether a setting is described or implicit.
+    public boolean declares(String name) {
+        return settings.containsKey(name) || implicit.containsKey(name);
+    }
+
     /// @throws IllegalArgumentException if there is no setting of that name
     public Setting get(String name) {
-        return Optional.ofNullable(settings.get(name))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no setting %s. There are: %s".formatted(name, String.join(", ", settings.keySet()))));
+        if (declares(name)) {
+            return settings.getOrDefault(name, implicit.get(name));
+        }
+        if (isOpen && !isReserved(name)) {
+            // The framework ignores a ranking of another type.
+            String type = name.equals("service.ranking") ? "Integer" : "String";
+            return new Setting(name, type, false, "", "", "", "", List.of());
+        }
+        throw new IllegalArgumentException(
+                isOpen
+                        ? name + " is no setting: such keys are OSGi's own"
+                        : "there is no setting %s. There are: %s"
+                                .formatted(name, String.join(", ", settings.keySet())));
+    }
+
+    /// This and a later description of the same PID together. Of two metatypes the later one counts.
+    public Metatype with(Metatype later) {
+        Metatype described = later.isOpen ? this : later;
+        Map<String, Setting> both = new LinkedHashMap<>(implicit);
+        both.putAll(later.implicit);
+        return new Metatype(described.isFactory, described.settings, both, described.isOpen);
     }
 
     /// Reads one description, of a mebibyte at most; nothing that it refers to is read.
@@ -47,25 +91,9 @@ public record Metatype(boolean isFactory, Map<String, Setting> settings) {
     /// @return by pid
     /// @throws IOException if it is none, or cannot be read
     public static Map<String, Metatype> read(InputStream in) throws IOException {
-        byte[] document = in.readNBytes(MAX_DOCUMENT + 1);
-        if (document.length > MAX_DOCUMENT) {
-            throw new IOException("it is longer than %,d bytes".formatted(MAX_DOCUMENT));
-        }
-        var factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        try {
-            XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(document));
-            var parser = new Parser();
-            while (xml.hasNext()) {
-                if (xml.next() == XMLStreamConstants.START_ELEMENT) {
-                    parser.element(xml);
-                }
-            }
-            return parser.done();
-        } catch (XMLStreamException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        var parser = new Parser();
+        XmlElements.read(in, parser::element);
+        return parser.done();
     }
 
     /// A designate may come before the class that it names.
@@ -140,11 +168,6 @@ public record Metatype(boolean isFactory, Map<String, Setting> settings) {
             classOfPid.forEach((name, id) -> found.put(
                     name, new Metatype(factories.getOrDefault(name, false), classes.getOrDefault(id, Map.of()))));
             return found;
-        }
-
-        private static String text(XMLStreamReader xml, String attribute) {
-            String value = xml.getAttributeValue(null, attribute);
-            return value == null ? "" : value;
         }
     }
 }

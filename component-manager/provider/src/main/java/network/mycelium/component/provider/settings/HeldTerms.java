@@ -13,16 +13,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import network.mycelium.component.DirectedComponents.Terms;
+import network.mycelium.node.setting.ManagedServices;
 import network.mycelium.node.setting.Metatype;
 import network.mycelium.node.setting.Setting;
+import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
+import org.osgi.framework.ServiceEvent;
+import org.osgi.framework.ServiceReference;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.cm.ConfigurationAdmin;
 
 /// What directives say of components on this node, on its disk and in Configuration Admin. Only settings that a bundle
-/// beyond the core describes hold, each of the described type; a bundle that comes has them before it starts. Safe
+/// beyond the core takes hold, each of the described type; a bundle that comes has them before it starts. Safe
 /// from any thread.
 public final class HeldTerms implements AutoCloseable {
     private static final Logger LOG = System.getLogger(HeldTerms.class.getName());
@@ -33,6 +37,7 @@ public final class HeldTerms implements AutoCloseable {
     private final TermsFile file;
     private final Layers layers;
     private final SynchronousBundleListener bundles = this::changed;
+    private final AllServiceListener services = this::registered;
     private final Object lock = new Object();
     /// Guarded by the lock, as the others.
     private boolean lost;
@@ -67,11 +72,13 @@ public final class HeldTerms implements AutoCloseable {
                 .toList();
         apply();
         context.addBundleListener(bundles);
+        context.addServiceListener(services);
     }
 
     @Override
     public void close() {
         context.removeBundleListener(bundles);
+        context.removeServiceListener(services);
         layers.close();
     }
 
@@ -126,6 +133,21 @@ public final class HeldTerms implements AutoCloseable {
         }
     }
 
+    /// A managed service names its PID only when it is registered.
+    private void registered(ServiceEvent event) {
+        ServiceReference<?> service = event.getServiceReference();
+        Bundle bundle = service.getBundle();
+        if (event.getType() != ServiceEvent.UNREGISTERING
+                && bundle != null
+                && !ManagedServices.pids(service::getProperty).isEmpty()
+                && isOfComponent.test(bundle)) {
+            synchronized (lock) {
+                describing = List.of();
+                apply();
+            }
+        }
+    }
+
     /// Of two versions of a bundle the one that came last says what there is.
     private Map<String, Metatype> described() {
         List<Bundle> bundlesNow =
@@ -162,7 +184,7 @@ public final class HeldTerms implements AutoCloseable {
                                         "%s is set by what is directed of %s".formatted(text, owner.component()));
                             }
                         } else if (described.containsKey(key.describedPid())) {
-                            Object typed = Setting.property(key.in(described).value(value));
+                            Object typed = Setting.property(SettingKey.value(key.in(described), value));
                             values.computeIfAbsent(key.pid(), pid -> new HashMap<>())
                                     .put(key.key(), typed);
                         } else {

@@ -3,9 +3,12 @@ package network.mycelium.component.provider.settings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.node.setting.Metatype;
 import network.mycelium.node.setting.Setting;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.InvalidSyntaxException;
 
 /// Names a setting of a component: `PID/KEY`, or `PID~NAME/KEY` for one configuration of a factory.
 ///
@@ -43,8 +46,10 @@ record SettingKey(String pid, String key) {
             throw new IllegalArgumentException("there are no settings %s. There are: %s"
                     .formatted(describedPid(), described.isEmpty() ? "none" : String.join(", ", described.keySet())));
         }
-        Setting setting = metatype.settings().get(key);
-        if (setting == null) {
+        if (metatype.isOpen()) {
+            return metatype.get(key);
+        }
+        if (!metatype.declares(key)) {
             throw new IllegalArgumentException("there is no setting %s in %s. There are: %s"
                     .formatted(
                             key,
@@ -58,7 +63,22 @@ record SettingKey(String pid, String key) {
                                     .formatted(describedPid(), key)
                             : "%s takes one configuration: say %1$s/%2$s".formatted(describedPid(), key));
         }
-        return setting;
+        return metatype.get(key);
+    }
+
+    /// @throws IllegalArgumentException if the setting does not take the text
+    static Object value(Setting setting, String text) {
+        if (setting.type().equals(Setting.FILTER)) {
+            try {
+                FrameworkUtil.createFilter(text);
+            } catch (InvalidSyntaxException e) {
+                throw new IllegalArgumentException(
+                        "invalid filter \"%s\" for %s: expected one such as (name=value)"
+                                .formatted(text, setting.name()),
+                        e);
+            }
+        }
+        return setting.value(text);
     }
 
     /// Settings with the pid of each, checked.
@@ -76,7 +96,7 @@ record SettingKey(String pid, String key) {
                         "%s is a secret, and everybody in the network reads a directive: set it with `node config` on each node"
                                 .formatted(key));
             }
-            setting.value(value);
+            value(setting, value);
             if (all.put(key.toString(), value) != null) {
                 throw new IllegalArgumentException("%s is set twice".formatted(key));
             }
@@ -85,10 +105,14 @@ record SettingKey(String pid, String key) {
     }
 
     private static SettingKey find(String key, Map<String, Metatype> described) {
-        List<String> pids = described.entrySet().stream()
-                .filter(entry -> entry.getValue().settings().containsKey(key))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<String> pids = pids(described, metatype -> metatype.settings().containsKey(key));
+        if (pids.isEmpty()) {
+            pids = pids(described, metatype -> metatype.declares(key));
+        }
+        // Beside a metatype, an unknown key is more likely a typing error.
+        if (pids.isEmpty() && described.values().stream().allMatch(Metatype::isOpen)) {
+            pids = List.copyOf(described.keySet());
+        }
         if (pids.size() == 1) {
             return new SettingKey(pids.getFirst(), key);
         }
@@ -97,6 +121,12 @@ record SettingKey(String pid, String key) {
         }
         throw new IllegalArgumentException("%s is a setting of several: say %s"
                 .formatted(key, pids.stream().map(pid -> pid + "/" + key).collect(Collectors.joining(" or "))));
+    }
+
+    private static List<String> pids(Map<String, Metatype> described, Predicate<Metatype> which) {
+        return described.keySet().stream()
+                .filter(pid -> which.test(described.get(pid)))
+                .toList();
     }
 
     private static String names(Map<String, Metatype> described) {

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.mycelium.node.setting.Metatype;
+import network.mycelium.node.setting.Setting;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.InvalidSyntaxException;
 
 /// What a file of settings says, each value of the type that its setting has. A line that is wrong is left out.
 ///
@@ -20,9 +23,7 @@ record CheckedSettings(Map<String, Object> values, List<SettingsFile.Mistake> mi
         Map<String, Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (SettingsFile.Entry entry : file.entries()) {
             try {
-                Object value = described.isPresent()
-                        ? described.get().get(entry.key()).value(entry.value())
-                        : undescribed(entry);
+                Object value = value(described.orElse(Metatype.OPEN).get(entry.key()), entry.value());
                 values.remove(entry.key());
                 values.put(entry.key(), value);
             } catch (IllegalArgumentException e) {
@@ -33,10 +34,18 @@ record CheckedSettings(Map<String, Object> values, List<SettingsFile.Mistake> mi
         return new CheckedSettings(new LinkedHashMap<>(values), List.copyOf(mistakes));
     }
 
-    private static Object undescribed(SettingsFile.Entry entry) {
-        if (entry.key().startsWith("service.") || entry.key().startsWith("component.")) {
-            throw new IllegalArgumentException(entry.key() + " is no setting: such keys are OSGi's own");
+    /// @throws IllegalArgumentException if the setting does not take the text
+    static Object value(Setting setting, String text) {
+        if (setting.type().equals(Setting.FILTER)) {
+            try {
+                FrameworkUtil.createFilter(text);
+            } catch (InvalidSyntaxException e) {
+                throw new IllegalArgumentException(
+                        "invalid filter \"%s\" for %s: expected one such as (name=value)"
+                                .formatted(text, setting.name()),
+                        e);
+            }
         }
-        return entry.value();
+        return setting.value(text);
     }
 }

@@ -45,7 +45,7 @@ public final class ConfigCommands implements CommandGroup {
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return switch (kind) {
-            case "PID" -> held.described().keySet();
+            case "PID" -> Settings.listed(held.described());
             case "KEY" ->
                 Metatype.of(before.getFirst(), held.described()).stream()
                         .flatMap(described -> described.settings().keySet().stream())

@@ -35,7 +35,7 @@ public final class NodeSettings {
         Map<String, Metatype> described = settings.described();
         Map<String, Map<String, Object>> set = settings.all();
         Map<String, Map<String, Object>> directed = settings.directed();
-        var pids = new TreeSet<>(described.keySet());
+        var pids = new TreeSet<>(Settings.listed(described));
         pids.addAll(problems.keySet());
         pids.addAll(set.keySet());
         pids.addAll(directed.keySet());
@@ -58,7 +58,7 @@ public final class NodeSettings {
         Map<String, Metatype> all = settings.described();
         Map<String, Object> set = shown(pid, settings.all(), all);
         Optional<Metatype> described = Metatype.of(pid, all);
-        if (described.isEmpty()) {
+        if (described.isEmpty() || described.get().isOpen()) {
             return Table.single(set);
         }
         Map<String, Object> directed = shown(pid, settings.directed(), all);
@@ -71,6 +71,16 @@ public final class NodeSettings {
                     setting.standard(),
                     setting.meaning());
         }
+        new TreeSet<>(described.get().implicit().keySet())
+                .stream()
+                        .filter(name -> !described.get().settings().containsKey(name))
+                        .filter(name -> set.containsKey(name) || directed.containsKey(name))
+                        .forEach(name -> table.row(
+                                name,
+                                set.getOrDefault(name, ""),
+                                directed.getOrDefault(name, ""),
+                                "",
+                                "DS component property"));
         problems.forEach(problem -> table.row("line " + problem.line(), "", "", "", problem.problem()));
         return table;
     }

@@ -127,6 +127,13 @@ public final class Settings {
         return DescribedSettings.of(context.getBundles());
     }
 
+    /// The pids to offer: every DS component has one, but few take settings without describing them.
+    static List<String> listed(Map<String, Metatype> described) {
+        return described.keySet().stream()
+                .filter(pid -> !described.get(pid).isOpen())
+                .toList();
+    }
+
     /// Changes the file of a pid, and has the change hold when this returns. Components have taken it over then, but
     /// for one that takes longer than some seconds.
     ///
@@ -134,8 +141,8 @@ public final class Settings {
     /// @throws IllegalArgumentException if one is unknown or wrong: then none is made
     public void change(String pid, Map<String, Optional<String>> changes) throws IOException {
         Metatype.of(pid, described())
-                .ifPresent(known -> changes.forEach((key, value) ->
-                        value.ifPresent(text -> find(pid, key, known).value(text))));
+                .ifPresent(known -> changes.forEach(
+                        (key, value) -> value.ifPresent(text -> CheckedSettings.value(find(pid, key, known), text))));
         UnaryOperator<SettingsFile> edit = file -> {
             SettingsFile changed = file;
             for (var change : changes.entrySet()) {
@@ -220,7 +227,7 @@ public final class Settings {
                         SettingsFolder.name(pid),
                         0,
                         "no component that is loaded has such settings; load it, or rename the file to one of: "
-                                + String.join(", ", described.keySet()),
+                                + String.join(", ", listed(described)),
                         true));
             }
             checked.mistakes()
@@ -281,7 +288,7 @@ public final class Settings {
 
     /// A bundle that comes may have settings that nobody knew: its components start with those, checked.
     private void changed(BundleEvent event) {
-        if (event.getType() != BundleEvent.RESOLVED) {
+        if (event.getType() != BundleEvent.RESOLVED && event.getType() != BundleEvent.STARTED) {
             return;
         }
         Set<String> unknown = new HashSet<>();

@@ -147,6 +147,8 @@ public final class SettingsFixture implements AutoCloseable {
         return Fakes.of(
                 Bundle.class,
                 Map.of(
+                        "getLocation",
+                        a -> "reference:test",
                         "getEntryPaths",
                         a -> Collections.enumeration(List.of("OSGI-INF/metatype/x.xml")),
                         "getEntry",
