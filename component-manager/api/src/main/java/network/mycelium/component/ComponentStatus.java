@@ -35,9 +35,11 @@ public record ComponentStatus(
 
     public enum State {
         ACTIVE,
-        /// It failed and will be restarted.
+        /// It failed and will be restarted, or it waits for a service that it requires.
         FAILED,
         /// It failed too often and is stopped until somebody loads it with force.
-        QUARANTINED
+        QUARANTINED,
+        /// An operator has stopped one of its bundles. It stays so until that is started, or the node restarts.
+        STOPPED
     }
 }

@@ -222,10 +222,11 @@ final class Reconciler {
         }
     }
 
-    /// It came up, and may have failed since.
+    /// It came up, and may have failed since. An operator's stop says nothing about the version.
     private void checkHealth(Assignment wanted) {
         loaded(wanted.component()).stream()
                 .filter(c -> isAllowed(wanted, c) && c.state() != ComponentStatus.State.ACTIVE)
+                .filter(c -> c.state() != ComponentStatus.State.STOPPED)
                 .forEach(c -> listener.failed(wanted, shortened(c.state() + ": " + c.problem())));
     }
 
@@ -262,7 +263,11 @@ final class Reconciler {
     List<Running> running() {
         List<Running> all = new ArrayList<>();
         for (ComponentStatus c : manager.components()) {
-            all.add(new Running(c.name(), c.version(), c.state().name(), c.problem()));
+            // Reports have no state STOPPED; the problem says who stopped it.
+            String state = c.state() == ComponentStatus.State.STOPPED
+                    ? NodeState.FAILED
+                    : c.state().name();
+            all.add(new Running(c.name(), c.version(), state, c.problem()));
         }
         new TreeMap<>(failures)
                 .forEach((component, failure) ->
@@ -271,7 +276,7 @@ final class Reconciler {
     }
 
     private static String shortened(String problem) {
-        return Texts.shown(problem, NodeState.MAX_TEXT);
+        return Texts.reason(problem, NodeState.MAX_REASON);
     }
 
     void releaseAll() {

@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// What a command answers: rows of named values, printed as aligned columns or as JSON. One record alone is
 /// printed as one line a value. What may be missing is an `Optional`.
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
 /// @param single one record rather than a list of them
 public record Table(List<String> columns, List<List<Object>> rows, boolean single) {
     private static final int MAX_CELL = 100;
+    /// Columns that hold a reason. As the last of a table they are not cut, because a reason ends with its cause.
+    private static final Set<String> REASONS = Set.of("problem", "problems", "difference", "detail", "reason", "why");
 
     public static Table of(String... columns) {
         return new Table(List.of(columns), new ArrayList<>(), false);
@@ -72,14 +76,12 @@ public record Table(List<String> columns, List<List<Object>> rows, boolean singl
             int column = i;
             width[i] = Math.max(
                     columns.get(i).length(),
-                    rows.stream()
-                            .mapToInt(r -> cell(r.get(column)).length())
-                            .max()
-                            .orElse(0));
+                    rows.stream().mapToInt(r -> cell(r, column).length()).max().orElse(0));
         }
         var text = new StringBuilder();
         line(text, columns.stream().map(String::toUpperCase).toList(), width);
-        rows.forEach(r -> line(text, r.stream().map(Table::cell).toList(), width));
+        rows.forEach(r -> line(
+                text, IntStream.range(0, width.length).mapToObj(i -> cell(r, i)).toList(), width));
         return text.toString().stripTrailing();
     }
 
@@ -124,12 +126,14 @@ public record Table(List<String> columns, List<List<Object>> rows, boolean singl
                         : value);
     }
 
-    private static String cell(Object value) {
+    private String cell(List<Object> row, int column) {
+        Object value = row.get(column);
         String text = value instanceof Collection<?> list
                 ? list.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 : plain(value);
         text = text.isEmpty() ? "-" : TerminalText.line(text.replace('\n', ' '));
-        return text.length() <= MAX_CELL ? text : text.substring(0, MAX_CELL - 1) + "…";
+        boolean whole = column == columns.size() - 1 && REASONS.contains(columns.get(column));
+        return whole || text.length() <= MAX_CELL ? text : text.substring(0, MAX_CELL - 1) + "…";
     }
 
     /// How it is shown when Gogo prints a result itself, as in a script.

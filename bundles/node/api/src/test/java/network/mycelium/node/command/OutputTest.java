@@ -21,6 +21,13 @@ class OutputTest {
     }
 
     @Test
+    void a_reason_at_the_end_of_a_row_is_not_cut() {
+        String text = "x".repeat(200) + " cause";
+        assertThat(Table.of("name", "problem").row(text, text).text()).endsWith("…  " + text);
+        assertThat(Table.of("name", "note").row("a", text).text()).endsWith("…");
+    }
+
+    @Test
     void what_is_in_a_cell_looks_like_nothing_else() {
         Table table = Table.of("name", "note").row("\u001b[31mred\u202e", "two\nlines\tand a tab");
         assertThat(table.text())

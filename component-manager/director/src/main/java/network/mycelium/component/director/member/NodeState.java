@@ -61,6 +61,10 @@ public record NodeState(
     /// Of all that other bundles tell, so that it leaves room for what runs.
     private static final int MAX_STATUS_BYTES = 4096;
     public static final int MAX_TEXT = 300;
+    /// Of why a component does not run, which may be an exception with its causes.
+    public static final int MAX_REASON = 2000;
+    /// Of all such reasons together, while each still gets [#MAX_TEXT].
+    private static final int MAX_REASONS = 4000;
     private static final Set<String> LOADED = Set.of(ACTIVE, FAILED, "QUARANTINED");
     private static final Set<String> PLACED = Set.of(ACTIVE, STARTING, FAILED, UNFIT);
     private static final Set<String> ROLLOUT = Set.of(REJECTED, HALTED);
@@ -129,9 +133,13 @@ public record NodeState(
         List<Running> important = running.stream()
                 .sorted(Comparator.comparingInt(NodeState::importance))
                 .toList();
+        long reasons = running.stream()
+                .filter(one -> !isInstance(one) && !one.problem().isEmpty())
+                .count();
+        int reasonLength = Math.clamp(MAX_REASONS / Math.max(1, reasons), MAX_TEXT, MAX_REASON);
         int told = 0;
         for (Running one : important) {
-            byte[] entry = entry(one).toBytes();
+            byte[] entry = entry(one, reasonLength).toBytes();
             if (entry.length + 4 > room || told == MAX_RUNNING) {
                 left++;
                 continue;
@@ -157,12 +165,16 @@ public record NodeState(
         return one.component().indexOf('/') > 0;
     }
 
-    private static ProtoWriter entry(Running one) {
+    private static ProtoWriter entry(Running one, int reasonLength) {
         return new ProtoWriter()
                 .text(1, one.component())
                 .text(2, one.version())
                 .text(3, one.state())
-                .text(4, Texts.shown(one.problem(), isInstance(one) ? MAX_TEXT / 5 : MAX_TEXT));
+                .text(
+                        4,
+                        isInstance(one)
+                                ? Texts.shown(one.problem(), MAX_TEXT / 5)
+                                : Texts.reason(one.problem(), reasonLength));
     }
 
     /// What a member said of itself; whatever of that is not understood is left out, and named in `problem`.
@@ -270,7 +282,8 @@ public record NodeState(
                 throw new IllegalArgumentException("\"%s\" is no instance".formatted(texts[0]));
             }
             checkVersion(texts[1], isInstance && PLACED.contains(texts[2]) ? ACTIVE : texts[2]);
-            running.add(new Running(texts[0], texts[1], texts[2], Texts.shown(texts[3], MAX_TEXT)));
+            running.add(new Running(
+                    texts[0], texts[1], texts[2], Texts.reason(texts[3], isInstance ? MAX_TEXT : MAX_REASON)));
         }
 
         private static void checkVersion(String version, String state) {

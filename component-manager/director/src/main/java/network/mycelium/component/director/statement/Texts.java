@@ -16,6 +16,16 @@ public final class Texts {
                 : line.substring(0, line.offsetByCodePoints(0, most)) + "…";
     }
 
+    /// As [#shown], but cut in the middle: a reason ends with its root cause.
+    public static String reason(String text, int most) {
+        int length = text.codePointCount(0, text.length());
+        if (length <= most) {
+            return shown(text, most);
+        }
+        String end = text.substring(text.offsetByCodePoints(0, length - most / 2));
+        return shown(text, most - most / 2 - 1) + shown(end, most);
+    }
+
     /// Terminals obey control characters and are led astray by those that turn the direction of writing.
     private static boolean isUnsafe(int codePoint) {
         return switch (Character.getType(codePoint)) {

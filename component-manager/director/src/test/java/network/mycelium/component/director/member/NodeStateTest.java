@@ -1,0 +1,35 @@
+package network.mycelium.component.director.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import network.mycelium.component.Director.Running;
+import org.junit.jupiter.api.Test;
+
+class NodeStateTest {
+    private static NodeState sent(int components, String problem) {
+        List<Running> running = IntStream.range(0, components)
+                .mapToObj(i -> new Running("c" + i, "1.0.0", NodeState.FAILED, problem))
+                .toList();
+        return NodeState.parse(NodeState.UNKNOWN.running(running).toBytes());
+    }
+
+    @Test
+    void a_long_exception_reaches_other_members_whole() {
+        String problem = "x".repeat(1500) + ", caused by no disk";
+        assertThat(sent(2, problem).running()).extracting(Running::problem).containsExactly(problem, problem);
+    }
+
+    @Test
+    void many_long_reasons_keep_their_causes_and_displace_no_component() {
+        NodeState state = sent(30, "failed: " + "x".repeat(50_000) + ", caused by no disk");
+        assertThat(state.leftOut()).isZero();
+        assertThat(state.running())
+                .hasSize(30)
+                .allSatisfy(one -> assertThat(one.problem())
+                        .startsWith("failed: ")
+                        .contains("…")
+                        .endsWith("caused by no disk"));
+    }
+}
