@@ -7,15 +7,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import network.mycelium.component.Change;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentManager.Progress;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
+import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
@@ -55,6 +56,7 @@ final class Care implements Supervisor.Ward {
         this.installed = installed;
         this.readiness = readiness;
         this.clock = clock;
+        context.addBundleListener(readiness.listener());
     }
 
     @Override
@@ -82,30 +84,27 @@ final class Care implements Supervisor.Ward {
     }
 
     @Override
-    public String problem(ComponentRecord component) {
+    public Verdict verdict(ComponentRecord component) {
         Optional<String> halted = whyHalted(component);
         if (halted.isPresent()) {
-            return halted.get();
+            return new Verdict(Verdict.Kind.FAILED, halted.get());
         }
         Map<String, Bundle> all = installed.all();
         List<Bundle> bundles = new ArrayList<>();
         for (String digest : component.bundles()) {
             Bundle bundle = all.get(digest);
             if (bundle == null) {
-                return changes.set().id(digest) + " is not installed";
+                return new Verdict(Verdict.Kind.FAILED, changes.set().id(digest) + " is not installed");
             }
             bundles.add(bundle);
         }
-        return readiness.problem(bundles);
+        return readiness.status(bundles);
     }
 
-    /// What its bundles wait for though they are up, or empty.
-    String waiting(ComponentRecord component) {
-        Map<String, Bundle> all = installed.all();
-        return readiness.waiting(component.bundles().stream()
-                .map(all::get)
-                .filter(Objects::nonNull)
-                .toList());
+    /// What keeps a component from being ready, or empty.
+    String problem(ComponentRecord component) {
+        Verdict verdict = verdict(component);
+        return verdict.isReady() ? "" : verdict.problem();
     }
 
     /// On a thread of its own, for a source may be slow; one at a time.
@@ -118,6 +117,7 @@ final class Care implements Supervisor.Ward {
 
     synchronized void close() {
         closed = true;
+        context.removeBundleListener(readiness.listener());
         if (fetching != null) {
             fetching.interrupt();
         }
@@ -151,14 +151,14 @@ final class Care implements Supervisor.Ward {
                 bundles.stream().allMatch(b -> b.getState() == Bundle.ACTIVE || InstalledBundles.isFragment(b));
         try {
             Bundle root = all.get(component.root());
-            if (allActive && root != null) {
+            if (allActive && !readiness.restartFailed(bundles, timeout) && root != null) {
                 installed.stop(root);
             }
             for (String digest : component.bundles()) {
                 installed.start(all.get(digest));
             }
             problems.add(readiness.await(bundles, timeout));
-        } catch (BundleException e) {
+        } catch (BundleException | TimeoutException e) {
             problems.add(e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

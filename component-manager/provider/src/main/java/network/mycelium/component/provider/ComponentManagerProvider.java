@@ -29,6 +29,7 @@ import network.mycelium.component.Plan;
 import network.mycelium.component.provider.event.Events;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
+import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.plan.Draft;
 import network.mycelium.component.provider.plan.Planner;
 import network.mycelium.component.provider.state.Journal;
@@ -311,16 +312,17 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         ComponentRuntime runtime = runtimes.of(c.key());
         List<String> holders = new ArrayList<>(c.wishes());
         holders.addAll(runtime.holders());
+        Verdict verdict = care.verdict(c);
         String problem = c.quarantined()
                 ? Optional.ofNullable(current.rejected().get(c.root()))
                         .map(Rejected::problem)
                         .orElse("")
-                : care.problem(c);
+                : verdict.problem();
         return new ComponentStatus(
                 c.name(),
                 c.version(),
-                c.quarantined() ? State.QUARANTINED : problem.isEmpty() ? State.ACTIVE : State.FAILED,
-                problem.isEmpty() ? care.waiting(c) : problem,
+                c.quarantined() ? State.QUARANTINED : verdict.state(),
+                problem,
                 holders,
                 current.components().values().stream()
                         .filter(o -> !o.key().equals(c.key()) && o.bundles().contains(c.root()))

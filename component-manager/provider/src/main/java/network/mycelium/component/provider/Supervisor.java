@@ -12,12 +12,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
+import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 
 /// Looks after the components on one thread: restarts those that fail, with a growing delay; falls back to the
 /// previous version or quarantines what keeps failing; unloads what nobody has held for the linger time, or at
 /// once, the least recently used first, while the heap is short. What only lacks a bundle that cannot be had now is
-/// tried again for as long as it takes.
+/// tried again for as long as it takes, and so is what may only have wrong settings. What waits for a service, or was
+/// stopped by an operator, is left alone.
 final class Supervisor implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Supervisor.class.getName());
 
@@ -40,14 +42,14 @@ final class Supervisor implements AutoCloseable {
         /// Whether all bundles of a component are installed.
         boolean isComplete(ComponentRecord component);
 
-        /// What keeps a component from being up, or empty.
-        String problem(ComponentRecord component);
+        /// Whether a component is ready, and why not.
+        Verdict verdict(ComponentRecord component);
 
         /// Begins to fetch what is not installed for want of its bytes, if that is not under way. Does not wait.
         void fetchMissing();
 
-        /// Starts a failed component again: what is missing is installed, what stopped is started, and if all runs
-        /// but is not well, its root is restarted.
+        /// Starts a failed component again: what is missing is installed, what stopped is started, and failed DS
+        /// components are activated again. If it is none of these, its root is restarted.
         ///
         /// @return what is still wrong, or empty
         String restart(ComponentRecord component, Duration timeout);
@@ -164,15 +166,20 @@ final class Supervisor implements AutoCloseable {
         if (ward.isHalted(component)) {
             return;
         }
-        String problem = ward.problem(component);
-        if (problem.isEmpty()) {
+        Verdict verdict = ward.verdict(component);
+        if (verdict.isReady() || verdict.kind() == Verdict.Kind.STOPPED) {
             runtime.nextRestart(0);
             runtime.healthy(now, config.get().stable_millis());
             return;
         }
+        String problem = verdict.problem();
         if (runtime.problem().isEmpty()) {
             tell(Type.FAILED, component, problem);
             runtime.problem(problem);
+        }
+        if (verdict.kind() == Verdict.Kind.UNSATISFIED) {
+            runtime.nextRestart(0);
+            return;
         }
         if (runtime.nextRestart() == 0) {
             long delay = config.get().restart_delay_millis() << Math.min(runtime.restarts(), 16);
@@ -181,7 +188,9 @@ final class Supervisor implements AutoCloseable {
         if (now < runtime.nextRestart()) {
             return;
         }
-        if (runtime.restarts() >= config.get().max_restarts() && ward.isComplete(component)) {
+        if (verdict.kind() == Verdict.Kind.FAILED
+                && runtime.restarts() >= config.get().max_restarts()
+                && ward.isComplete(component)) {
             giveUp(component, problem);
             return;
         }

@@ -6,10 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
-import org.osgi.service.component.runtime.ServiceComponentRuntime;
-import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
-import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
-import org.osgi.service.component.runtime.dto.ReferenceDTO;
-import org.osgi.service.component.runtime.dto.UnsatisfiedReferenceDTO;
-import org.osgi.util.promise.Promise;
 
 class ReadinessTest {
     private static final String RUNNABLE = "java.lang.Runnable";
@@ -88,7 +79,7 @@ class ReadinessTest {
     void nobody_waits_while_the_node_stops() throws Exception {
         System.clearProperty("test.stops");
         started(TestBundle.named("slow", "1.0.0").activator(Activators.StopsLate.class));
-        Bundle lacking = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
+        Bundle lacking = started(TestBundle.component("a", "1.0.0").offers(RUNNABLE));
         var waiting = new FutureTask<>(() -> bench.readiness.await(List.of(lacking), Duration.ofMinutes(1)));
         Thread.ofVirtual().start(waiting);
         bench.framework.stop();
@@ -144,16 +135,22 @@ class ReadinessTest {
 
     @Test
     void a_declared_service_must_be_registered() throws Exception {
-        assertThat(problem(started(TestBundle.named("a", "1.0.0").offers(RUNNABLE))))
+        assertThat(problem(started(TestBundle.component("a", "1.0.0").offers(RUNNABLE))))
                 .contains("has not registered its service " + RUNNABLE);
-        assertThat(problem(
-                        started(TestBundle.named("b", "1.0.0").offers(RUNNABLE).activator(Activators.Registers.class))))
+        assertThat(problem(started(
+                        TestBundle.component("b", "1.0.0").offers(RUNNABLE).activator(Activators.Registers.class))))
+                .isEmpty();
+    }
+
+    @Test
+    void the_service_capability_of_a_foreign_bundle_is_no_guarantee() throws Exception {
+        assertThat(problem(started(TestBundle.named("a", "1.0.0").offers(RUNNABLE))))
                 .isEmpty();
     }
 
     @Test
     void what_comes_up_while_it_is_waited_for_is_up() throws Exception {
-        Bundle late = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
+        Bundle late = started(TestBundle.component("a", "1.0.0").offers(RUNNABLE));
         var waiting = new CountDownLatch(1);
         Thread.ofVirtual().start(() -> {
             waiting.countDown();
@@ -161,13 +158,13 @@ class ReadinessTest {
         });
         waiting.await();
         assertThat(bench.readiness.await(List.of(late), Duration.ofSeconds(10))).isEmpty();
-        Bundle never = started(TestBundle.named("b", "1.0.0").offers(RUNNABLE));
+        Bundle never = started(TestBundle.component("b", "1.0.0").offers(RUNNABLE));
         assertThat(bench.readiness.await(List.of(never), Duration.ofMillis(50))).contains("b 1.0.0");
     }
 
     @Test
     void what_comes_late_because_the_machine_stood_still_is_up() throws Exception {
-        Bundle late = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
+        Bundle late = started(TestBundle.component("a", "1.0.0").offers(RUNNABLE));
         long hour = Duration.ofHours(1).toNanos();
         var looks = new AtomicInteger();
         // The third look is the one after the first step of waiting.
@@ -179,151 +176,5 @@ class ReadinessTest {
             return look < 3 ? 0 : hour;
         });
         assertThat(readiness.await(List.of(late), Duration.ofSeconds(1))).isEmpty();
-    }
-
-    @Test
-    void services_of_components_that_want_a_configuration_are_not_waited_for() throws Exception {
-        Bundle bundle = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
-        var runtime = new Components();
-        bench.context.registerService(ServiceComponentRuntime.class, runtime, null);
-        runtime.with(description(bundle, "optional"));
-        assertThat(problem(bundle)).contains(RUNNABLE);
-        runtime.with(description(bundle, "require"));
-        assertThat(problem(bundle)).isEmpty();
-        // Configured, it must come up.
-        runtime.states.add(ComponentConfigurationDTO.UNSATISFIED_REFERENCE);
-        assertThat(problem(bundle)).contains(RUNNABLE);
-        runtime.states.clear();
-        runtime.with(description(bundle, "require"), description(bundle, "optional"));
-        assertThat(problem(bundle)).contains(RUNNABLE);
-    }
-
-    @Test
-    void who_requires_a_configuration_waits_for_it_by_its_pid_and_is_up() throws Exception {
-        Bundle bundle =
-                started(TestBundle.named("a", "1.0.0").offers(RUNNABLE).header("Service-Component", "OSGI-INF/a.xml"));
-        assertThat(bench.readiness.waiting(List.of(bundle))).isEmpty();
-        var runtime = new Components();
-        bench.context.registerService(ServiceComponentRuntime.class, runtime, null);
-        runtime.with(description(bundle, "require"));
-        assertThat(bench.readiness.waiting(List.of(bundle))).isEqualTo("waits for configuration a.pid");
-        assertThat(problem(bundle)).isEmpty();
-        runtime.states.add(ComponentConfigurationDTO.ACTIVE);
-        assertThat(bench.readiness.waiting(List.of(bundle))).isEmpty();
-        runtime.states.clear();
-        runtime.with(description(bundle, "optional"));
-        assertThat(bench.readiness.waiting(List.of(bundle))).isEmpty();
-        Bundle other = started(TestBundle.named("b", "1.0.0"));
-        runtime.with(description(bundle, "require"));
-        assertThat(bench.readiness.waiting(List.of(other))).isEmpty();
-    }
-
-    @Test
-    void whose_services_wait_for_those_of_others_is_told_unless_it_may_wait_for_a_network() throws Exception {
-        Bundle bundle = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
-        var runtime = new Components();
-        bench.context.registerService(ServiceComponentRuntime.class, runtime, null);
-        ComponentDescriptionDTO description = description(bundle, "optional");
-        var own = new ReferenceDTO();
-        own.name = "own";
-        own.interfaceName = RUNNABLE;
-        var presence = new ReferenceDTO();
-        presence.name = "presence";
-        presence.interfaceName = "network.mycelium.identity.Presence";
-        description.references = new ReferenceDTO[] {own, presence};
-        runtime.with(description);
-        runtime.states.add(ComponentConfigurationDTO.UNSATISFIED_REFERENCE);
-        runtime.unsatisfied = List.of("own", "presence");
-        assertThat(problem(bundle))
-                .contains(
-                        "has not registered its service " + RUNNABLE
-                                + ", for it waits for network.mycelium.identity.Presence (",
-                        "`network join`");
-
-        // Who can do without a network is up, unless it lacks something else alone.
-        description.properties = Map.of("mycelium.network", "optional");
-        assertThat(problem(bundle)).isEmpty();
-        runtime.unsatisfied = List.of("own");
-        assertThat(problem(bundle)).contains(RUNNABLE);
-    }
-
-    @Test
-    void neither_are_those_of_factories_and_of_disabled_components() throws Exception {
-        Bundle bundle = started(TestBundle.named("a", "1.0.0").offers(RUNNABLE));
-        var runtime = new Components();
-        bench.context.registerService(ServiceComponentRuntime.class, runtime, null);
-        ComponentDescriptionDTO factory = description(bundle, "optional");
-        factory.factory = "a.factory";
-        runtime.with(factory);
-        assertThat(problem(bundle)).isEmpty();
-        runtime.with(description(bundle, "optional"));
-        runtime.enabled = false;
-        assertThat(problem(bundle)).isEmpty();
-    }
-
-    private static ComponentDescriptionDTO description(Bundle bundle, String policy) {
-        var description = new ComponentDescriptionDTO();
-        description.name = bundle.getSymbolicName();
-        description.configurationPolicy = policy;
-        description.configurationPid = new String[] {bundle.getSymbolicName() + ".pid"};
-        description.serviceInterfaces = new String[] {RUNNABLE};
-        description.properties = Map.of();
-        return description;
-    }
-
-    /// Components as a test has them.
-    private static final class Components implements ServiceComponentRuntime {
-        final List<ComponentDescriptionDTO> descriptions = new ArrayList<>();
-        final List<Integer> states = new ArrayList<>();
-        boolean enabled = true;
-        List<String> unsatisfied = List.of();
-
-        void with(ComponentDescriptionDTO... all) {
-            descriptions.clear();
-            descriptions.addAll(List.of(all));
-        }
-
-        @Override
-        public Collection<ComponentDescriptionDTO> getComponentDescriptionDTOs(Bundle... bundles) {
-            return descriptions;
-        }
-
-        @Override
-        public ComponentDescriptionDTO getComponentDescriptionDTO(Bundle bundle, String name) {
-            return descriptions.getFirst();
-        }
-
-        @Override
-        public Collection<ComponentConfigurationDTO> getComponentConfigurationDTOs(ComponentDescriptionDTO one) {
-            return states.stream()
-                    .map(state -> {
-                        var configuration = new ComponentConfigurationDTO();
-                        configuration.state = state;
-                        configuration.unsatisfiedReferences = unsatisfied.stream()
-                                .map(name -> {
-                                    var reference = new UnsatisfiedReferenceDTO();
-                                    reference.name = name;
-                                    return reference;
-                                })
-                                .toArray(UnsatisfiedReferenceDTO[]::new);
-                        return configuration;
-                    })
-                    .toList();
-        }
-
-        @Override
-        public boolean isComponentEnabled(ComponentDescriptionDTO description) {
-            return enabled;
-        }
-
-        @Override
-        public Promise<Void> enableComponent(ComponentDescriptionDTO description) {
-            throw new UnsupportedOperationException("Nobody enables anything here");
-        }
-
-        @Override
-        public Promise<Void> disableComponent(ComponentDescriptionDTO description) {
-            throw new UnsupportedOperationException("Nobody disables anything here");
-        }
     }
 }

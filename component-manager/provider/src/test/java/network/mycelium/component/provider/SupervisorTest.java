@@ -15,6 +15,7 @@ import network.mycelium.component.ComponentEvent;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.Lease;
 import network.mycelium.component.provider.event.Events;
+import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.state.Journal;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
@@ -45,6 +46,7 @@ class SupervisorTest {
         boolean stopping;
         boolean halted;
         boolean heals;
+        Verdict.Kind kind = Verdict.Kind.FAILED;
 
         @Override
         public Changes changes() {
@@ -67,7 +69,11 @@ class SupervisorTest {
         }
 
         @Override
-        public String problem(ComponentRecord component) {
+        public Verdict verdict(ComponentRecord component) {
+            return new Verdict(problem(component).isEmpty() ? Verdict.Kind.READY : kind, problem(component));
+        }
+
+        private String problem(ComponentRecord component) {
             return problems.getOrDefault(component.key(), "");
         }
 
@@ -156,6 +162,30 @@ class SupervisorTest {
         await().untilAsserted(() -> assertThat(ward.told)
                 .extracting(e -> e.type() + " " + e.detail())
                 .containsExactly("FAILED it fell"));
+    }
+
+    @Test
+    void what_waits_for_a_service_or_was_stopped_by_an_operator_is_left_alone() throws Exception {
+        make(record("a", "operator"));
+        ward.problems.put("a@1.0.0", "it does not run");
+        for (var kind : List.of(Verdict.Kind.STOPPED, Verdict.Kind.UNSATISFIED)) {
+            ward.kind = kind;
+            for (int i = 0; i < 20; i++) {
+                lookAfter(61_000);
+            }
+        }
+        assertThat(ward.done).isEmpty();
+    }
+
+    @Test
+    void what_may_only_have_wrong_settings_is_restarted_and_never_given_up() throws Exception {
+        make(record("a", "operator"));
+        ward.problems.put("a@1.0.0", "invalid port");
+        ward.kind = Verdict.Kind.MISCONFIGURED;
+        for (int i = 0; i < 50; i++) {
+            lookAfter(61_000);
+        }
+        assertThat(ward.done).contains("restart a@1.0.0").doesNotContain("give up a@1.0.0");
     }
 
     @Test

@@ -3,10 +3,13 @@ package network.mycelium.component.provider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
@@ -19,6 +22,7 @@ final class TestBundle {
     private final String version;
     private final Manifest manifest = new Manifest();
     private final List<Class<?>> classes = new ArrayList<>();
+    private final Map<String, String> files = new TreeMap<>();
 
     private TestBundle(String name, String version) {
         this.name = name;
@@ -60,6 +64,16 @@ final class TestBundle {
         return add("Require-Capability", "osgi.service;filter:=\"(objectClass=" + service + ")\";effective:=active");
     }
 
+    TestBundle file(String path, String content) {
+        files.put(path, content);
+        return this;
+    }
+
+    TestBundle containing(Class<?> type) {
+        classes.add(type);
+        return this;
+    }
+
     TestBundle activator(Class<? extends BundleActivator> activator) {
         classes.add(activator);
         header("Bundle-Activator", activator.getName());
@@ -74,6 +88,12 @@ final class TestBundle {
             head.setTime(0);
             out.putNextEntry(head);
             manifest.write(out);
+            for (var file : files.entrySet()) {
+                var entry = new JarEntry(file.getKey());
+                entry.setTime(0);
+                out.putNextEntry(entry);
+                out.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+            }
             for (Class<?> one : classes) {
                 String path = one.getName().replace('.', '/') + ".class";
                 var entry = new JarEntry(path);

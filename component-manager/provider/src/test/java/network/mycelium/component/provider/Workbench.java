@@ -38,6 +38,10 @@ import org.osgi.framework.launch.FrameworkFactory;
 /// The parts of the manager in a real framework, each within reach of a test.
 final class Workbench implements AutoCloseable {
     static final String OPERATOR = "operator";
+    /// For tests that start SCR and Configuration Admin.
+    private static final String DS_PACKAGES = "org.osgi.service.component;org.osgi.service.component.runtime;"
+            + "org.osgi.service.component.runtime.dto;version=1.5.1,org.osgi.service.cm;version=1.6.1,"
+            + "org.osgi.util.promise;org.osgi.util.function;version=1.2";
 
     final Path home;
     final MemoryStore store = new MemoryStore();
@@ -72,7 +76,8 @@ final class Workbench implements AutoCloseable {
                 Files.createTempDirectory(home, "framework").toString());
         config.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
         config.put(Constants.FRAMEWORK_BOOTDELEGATION, "org.jacoco.*");
-        config.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, "network.mycelium.component");
+        config.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, "network.mycelium.component," + DS_PACKAGES);
+        config.put("felix.cm.pm", "memory");
         config.put("felix.cache.locking", "false");
         config.put("mycelium.home", home.toString());
         this.framework = ServiceLoader.load(FrameworkFactory.class)

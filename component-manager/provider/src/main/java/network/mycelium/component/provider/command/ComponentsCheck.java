@@ -48,7 +48,7 @@ public final class ComponentsCheck implements HealthCheck {
         }
         return new Problem(
                 "%s %s is %s: %s".formatted(c.name(), c.version(), c.state(), c.problem()),
-                "`component why %1$s` tells what needs it; load another version, or `component unload %1$s`"
+                "`component diag %1$s` shows why; fix that, load another version, or `component unload %1$s`"
                         .formatted(c.name()));
     }
 }

@@ -1,0 +1,131 @@
+package network.mycelium.component.provider.framework;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.Constants;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.namespace.PackageNamespace;
+import org.osgi.framework.wiring.BundleCapability;
+import org.osgi.framework.wiring.BundleRequirement;
+import org.osgi.framework.wiring.BundleRevision;
+import org.osgi.framework.wiring.BundleWire;
+import org.osgi.framework.wiring.BundleWiring;
+import org.osgi.resource.Namespace;
+
+/// What the manifest and the wiring of a bundle say about the parts that it needs in order to work.
+record BundleTraits(Bundle bundle) {
+    private static final String SERVICE = "osgi.service";
+    private static final String PACKAGE = PackageNamespace.PACKAGE_NAMESPACE;
+
+    /// Whether it was not written for Mycelium. Only a bundle that declares `mycelium.component` is bound by our
+    /// conventions.
+    boolean isForeign() {
+        return capabilities("mycelium.component").isEmpty();
+    }
+
+    /// Whether it is of use without any DS component.
+    boolean hasActivatorOrExports() {
+        return header(Constants.BUNDLE_ACTIVATOR) != null
+                || !capabilities(PACKAGE).isEmpty();
+    }
+
+    /// Whether another bundle imports a package from it.
+    boolean isUsedAsLibrary() {
+        BundleWiring wiring = bundle.adapt(BundleWiring.class);
+        List<BundleWire> wires = wiring == null ? null : wiring.getProvidedWires(PACKAGE);
+        return wires != null && !wires.isEmpty();
+    }
+
+    String header(String name) {
+        return bundle.getHeaders("").get(name);
+    }
+
+    /// The services that it has registered under an interface.
+    List<ServiceReference<?>> registered(String service) {
+        ServiceReference<?>[] all = bundle.getState() == Bundle.UNINSTALLED ? null : bundle.getRegisteredServices();
+        return all == null
+                ? List.of()
+                : Arrays.stream(all)
+                        .filter(one -> List.of((String[]) one.getProperty(Constants.OBJECTCLASS))
+                                .contains(service))
+                        .toList();
+    }
+
+    /// The interfaces of its `osgi.service` capabilities that are not registered, except those of its DS components.
+    Set<String> unregisteredServices(List<DsComponent> components) {
+        Set<String> promised = new TreeSet<>();
+        for (BundleCapability capability : capabilities(SERVICE)) {
+            switch (capability.getAttributes().get(Constants.OBJECTCLASS)) {
+                case Collection<?> names -> names.forEach(name -> promised.add(String.valueOf(name)));
+                case String name -> promised.add(name);
+                case null, default -> {}
+            }
+        }
+        promised.removeIf(service ->
+                components.stream().anyMatch(one -> one.bundle().equals(bundle) && one.provides(service))
+                        || !registered(service).isEmpty());
+        return promised;
+    }
+
+    /// Whether it has a mandatory `osgi.service` requirement for an interface, as bnd writes for a mandatory reference.
+    boolean requiresService(String name) {
+        return requirements(SERVICE).stream()
+                .anyMatch(one -> !isOptional(one) && filter(one).contains("=" + name + ")"));
+    }
+
+    /// Whether a class is in a package that it imports optionally or dynamically, and that no bundle provides to it.
+    boolean lacksOptionalPackageOf(String className) {
+        String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        BundleWiring wiring = bundle.adapt(BundleWiring.class);
+        List<BundleWire> wires = wiring == null ? null : wiring.getRequiredWires(PACKAGE);
+        if (wires == null
+                || wires.stream()
+                        .anyMatch(wire ->
+                                name.equals(wire.getCapability().getAttributes().get(PACKAGE)))) {
+            return false;
+        }
+        return requirements(PACKAGE).stream().anyMatch(one -> isOptional(one) && imports(one, name));
+    }
+
+    private static boolean imports(BundleRequirement requirement, String name) {
+        String filter = filter(requirement);
+        int start = filter.indexOf("(" + PACKAGE + "=");
+        try {
+            // Only the name counts, whatever version is asked for.
+            return start >= 0
+                    && FrameworkUtil.createFilter(filter.substring(start, filter.indexOf(')', start) + 1))
+                            .matches(Map.of(PACKAGE, name));
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalStateException("The framework accepted the invalid filter " + filter, e);
+        }
+    }
+
+    static boolean isOptional(BundleRequirement requirement) {
+        return !requirement
+                .getDirectives()
+                .getOrDefault(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE, Namespace.RESOLUTION_MANDATORY)
+                .equals(Namespace.RESOLUTION_MANDATORY);
+    }
+
+    static String filter(BundleRequirement requirement) {
+        return requirement.getDirectives().getOrDefault(Namespace.REQUIREMENT_FILTER_DIRECTIVE, "");
+    }
+
+    private List<BundleCapability> capabilities(String namespace) {
+        BundleRevision revision = bundle.adapt(BundleRevision.class);
+        return revision == null ? List.of() : revision.getDeclaredCapabilities(namespace);
+    }
+
+    /// @param namespace null for all
+    List<BundleRequirement> requirements(String namespace) {
+        BundleRevision revision = bundle.adapt(BundleRevision.class);
+        return revision == null ? List.of() : revision.getDeclaredRequirements(namespace);
+    }
+}

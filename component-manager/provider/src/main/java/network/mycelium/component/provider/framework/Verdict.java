@@ -1,0 +1,32 @@
+package network.mycelium.component.provider.framework;
+
+import network.mycelium.component.ComponentStatus.State;
+
+/// Whether bundles are ready.
+///
+/// @param problem why they are not; for ready ones the configuration that they wait for, or empty
+public record Verdict(Kind kind, String problem) {
+    /// Of several problems, the one that is declared last here decides.
+    public enum Kind {
+        READY,
+        /// A service is missing. A restart does not bring it, and SCR goes on when it comes.
+        UNSATISFIED,
+        /// A DS component with settings failed to activate. The settings may be at fault, and not the version.
+        MISCONFIGURED,
+        FAILED,
+        /// An operator has stopped a bundle.
+        STOPPED
+    }
+
+    public State state() {
+        return switch (kind) {
+            case READY -> State.ACTIVE;
+            case STOPPED -> State.STOPPED;
+            case UNSATISFIED, MISCONFIGURED, FAILED -> State.FAILED;
+        };
+    }
+
+    public boolean isReady() {
+        return kind == Kind.READY;
+    }
+}
