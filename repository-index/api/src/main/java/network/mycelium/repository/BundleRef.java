@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param publisher id of the key that signed this bundle; empty where the source was added as unsigned
 /// @param signature the publisher's Ed25519 signature over name, version, size and digest, Base64; checked
 ///     whenever the bytes are loaded; empty without a publisher
-/// @param licence the bundle's `Bundle-License`, or empty
+/// @param licence the bundle's `Bundle-License`, else what its publisher stated; may be empty
 /// @param chunks what it consists of, in its order, so that each part can be checked as it comes in, and taken from
 ///     another version that has it too; empty where the index does not say
 public record BundleRef(

@@ -71,6 +71,8 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     private final Map<String, String> problems = new ConcurrentHashMap<>();
     /// The statements that were followed, by publisher.
     private final Map<String, Long> followed = new ConcurrentHashMap<>();
+    /// A lock for each publisher.
+    private final Map<String, Object> following = new ConcurrentHashMap<>();
     private final List<AutoCloseable> offers = new ArrayList<>();
     private final Thread follower;
     private volatile boolean wake;
@@ -161,9 +163,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
             wake = false;
             boolean all = true;
             for (Statement statement : statements.of(ApprovedIndex.KIND)) {
-                if (!Long.valueOf(statement.sequence()).equals(followed.get(statement.key()))) {
-                    all &= follow(statement);
-                }
+                all &= follow(statement.key());
             }
             if (!wake && !closed) {
                 if (all) {
@@ -175,7 +175,16 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         }
     }
 
-    /// @return whether this node has the index now
+    /// @return whether this node has the publisher's approved index now
+    private boolean follow(String publisher) {
+        synchronized (following.computeIfAbsent(publisher, _ -> new Object())) {
+            return statements.of(ApprovedIndex.KIND).stream()
+                    .filter(statement -> statement.key().equals(publisher))
+                    .filter(statement -> !Long.valueOf(statement.sequence()).equals(followed.get(publisher)))
+                    .allMatch(this::follow);
+        }
+    }
+
     private boolean follow(Statement statement) {
         String publisher = statement.key();
         try {
@@ -237,13 +246,16 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         RepositoryIndex.Source source = indexes.add(from.toUri(), Optional.of(publisher));
         boolean fresh = indexes.sources().size() > before;
         List<BundleRef> all = bundles(publisher);
-        for (BundleRef ref : all) {
-            store.load(ref, bytes -> {});
-        }
-        retain(publisher, all);
-        if (fresh) {
-            // What all members use is followed like theirs, from this node's own copy.
-            indexes.remove(source.location());
+        try {
+            for (BundleRef ref : all) {
+                store.load(ref, bytes -> {});
+            }
+            retain(publisher, all);
+        } finally {
+            if (fresh) {
+                // What all members use is followed like theirs, from this node's own copy.
+                indexes.remove(source.location());
+            }
         }
         try {
             Path repository = repository(publisher);
@@ -256,6 +268,8 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
             AtomicFiles.write(proposed, index);
             files.put(approved.index(), proposed);
             statements.publish(ApprovedIndex.KIND, publisher, approved.toBytes(), FOREVER);
+            // So that the next command on this node finds the bundles.
+            follow(publisher);
             return all;
         } catch (IOException e) {
             throw new RepositoryException(Kind.STORAGE, "The index cannot be kept in %s: %s.".formatted(folder, e), e);

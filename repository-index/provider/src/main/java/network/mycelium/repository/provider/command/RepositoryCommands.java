@@ -1,14 +1,18 @@
 package network.mycelium.repository.provider.command;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
@@ -17,6 +21,9 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.Publisher;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.repository.SourceConverter.BundleFile;
+import network.mycelium.repository.provider.publish.RepositoryPublisher;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -25,10 +32,13 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = CommandGroup.class)
 public final class RepositoryCommands implements CommandGroup {
     private final RepositoryIndex index;
-    private final Publisher publisher;
+    private final RepositoryPublisher publisher;
+    private final BundleContext context;
 
     @Activate
-    public RepositoryCommands(@Reference RepositoryIndex index, @Reference Publisher publisher) {
+    public RepositoryCommands(
+            BundleContext context, @Reference RepositoryIndex index, @Reference RepositoryPublisher publisher) {
+        this.context = context;
         this.index = index;
         this.publisher = publisher;
     }
@@ -48,11 +58,11 @@ public final class RepositoryCommands implements CommandGroup {
                                 Command.of("keygen", "FILE", "Make a publisher's key", 1, 1),
                                 Command.of(
                                                 "publish",
-                                                "FOLDER [JAR...] --key FILE",
-                                                "Sign bundles and add them to a repository; without any, sign its index for 90 more days",
+                                                "FOLDER [SOURCE...] --key FILE [--license TEXT] [--feature NAME]",
+                                                "Sign jars, mvn: coordinates or Karaf features and add them to a repository; without any, sign its index for 90 more days",
                                                 1,
                                                 10_000)
-                                        .valued("--key"),
+                                        .valued("--key", "--license", "--feature"),
                                 Command.of(
                                                 "verify",
                                                 "FOLDER --key PUBLISHER",
@@ -91,7 +101,7 @@ public final class RepositoryCommands implements CommandGroup {
             case "remove" -> remove(location(a));
             case "search" -> search(a.word(0, ""));
             case "keygen" -> publisher.generateKey(a.path(0));
-            case "publish" -> publish(a);
+            case "publish" -> publish(a, out);
             case "verify" -> verify(a);
             case "export" -> export(a);
             case "import" -> importArchive(a);
@@ -157,15 +167,22 @@ public final class RepositoryCommands implements CommandGroup {
         return table;
     }
 
-    private Object publish(Arguments arguments) throws RepositoryException {
-        List<Path> jars = arguments.words().subList(1, arguments.words().size()).stream()
-                .map(arguments::path)
-                .toList();
+    private Object publish(Arguments arguments, PrintStream out) throws RepositoryException, CommandException, IOException {
+        Path key = arguments.path(key(arguments, "which private key signs"));
+        // A wrong key is reported before anything is downloaded.
+        publisher.keyId(key);
+        try (var sources = new SourceArguments(context, arguments, out)) {
+            List<BundleFile> bundles = sources.bundles(1);
+            Instant expires = Instant.now().plus(Publisher.VALIDITY).truncatedTo(ChronoUnit.SECONDS);
+            Table table = published(publisher.publishFiles(arguments.path(0), key, bundles, expires));
+            index.refresh();
+            return table;
+        }
+    }
+
+    static Table published(List<BundleRef> bundles) {
         Table table = Table.of("bundle", "version", "sha256");
-        publisher
-                .publish(arguments.path(0), arguments.path(key(arguments, "which private key signs")), jars)
-                .forEach(ref -> table.row(ref.symbolicName(), ref.version(), ref.sha256()));
-        index.refresh();
+        bundles.forEach(ref -> table.row(ref.symbolicName(), ref.version(), ref.sha256()));
         return table;
     }
 

@@ -7,10 +7,13 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipInputStream;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -25,26 +28,54 @@ import org.osgi.resource.Requirement;
 /// Reads a bundle as an enemy might have made them: every file is unpacked once, to nowhere, within
 /// [IndexLimits], and no file may have an absolute or climbing path or stand there twice.
 public final class BundleInspector {
+    /// Replaces the requirements of a multi-release bundle from a Java release on (OSGi Core 3.9.4).
+    private static final Pattern SUPPLEMENTAL_MANIFEST =
+            Pattern.compile("META-INF/versions/([0-9]{1,4})/OSGI-INF/MANIFEST\\.MF");
+
     private BundleInspector() {}
 
     /// Checks the whole archive.
     ///
-    /// @return the main headers of the manifest
+    /// @return the main headers of the manifest, as they apply on this Java release
     public static Map<String, String> inspect(String name, InputStream in) throws RepositoryException {
-        Map<String, String> headers = null;
+        Map<String, String> headers = inspectJar(name, in);
+        if (!headers.containsKey(Constants.BUNDLE_SYMBOLICNAME)) {
+            throw invalid(name, "it is no OSGi bundle: its manifest has no Bundle-SymbolicName", null);
+        }
+        return headers;
+    }
+
+    /// Checks the whole archive, which may be a plain jar.
+    public static boolean isBundle(String name, InputStream in) throws RepositoryException {
+        return inspectJar(name, in).containsKey(Constants.BUNDLE_SYMBOLICNAME);
+    }
+
+    private static Map<String, String> inspectJar(String name, InputStream in) throws RepositoryException {
+        Map<String, String> headers = new HashMap<>();
+        Map<String, String> supplement = Map.of();
+        int supplementRelease = 0;
         long unpacked = 0;
         Set<String> names = new HashSet<>();
         byte[] buffer = new byte[16 << 10];
         try (var zip = new ZipInputStream(new BufferedInputStream(in))) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 checkName(name, entry.getName(), names);
-                if (entry.getName().equals("META-INF/MANIFEST.MF")) {
+                Matcher versioned = SUPPLEMENTAL_MANIFEST.matcher(entry.getName());
+                int release = versioned.matches() ? Integer.parseInt(versioned.group(1)) : 0;
+                boolean applies =
+                        release > supplementRelease && release <= Runtime.version().feature();
+                if (applies || entry.getName().equals("META-INF/MANIFEST.MF")) {
                     byte[] manifest = zip.readNBytes(IndexLimits.MANIFEST_BYTES + 1);
                     if (manifest.length > IndexLimits.MANIFEST_BYTES) {
                         throw invalid(
                                 name, "its manifest is larger than " + IndexLimits.MANIFEST_BYTES + " bytes", null);
                     }
-                    headers = headers(manifest);
+                    if (applies) {
+                        supplement = headers(manifest);
+                        supplementRelease = release;
+                    } else {
+                        headers = headers(manifest);
+                    }
                     unpacked += manifest.length;
                 } else {
                     for (int n = zip.read(buffer); n >= 0; n = zip.read(buffer)) {
@@ -59,8 +90,12 @@ public final class BundleInspector {
         } catch (IOException | IllegalArgumentException e) {
             throw invalid(name, "it cannot be unpacked: " + e.getMessage(), e);
         }
-        if (headers == null || headers.get(Constants.BUNDLE_SYMBOLICNAME) == null) {
-            throw invalid(name, "it is no OSGi bundle: its manifest has no Bundle-SymbolicName", null);
+        if (Boolean.parseBoolean(headers.get("Multi-Release"))) {
+            for (String header : List.of(Constants.IMPORT_PACKAGE, Constants.REQUIRE_CAPABILITY)) {
+                if (supplement.containsKey(header)) {
+                    headers.put(header, supplement.get(header));
+                }
+            }
         }
         return headers;
     }

@@ -2,15 +2,12 @@ package network.mycelium.repository.provider.index;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
-import org.osgi.framework.Version;
 import org.osgi.resource.Capability;
 import org.osgi.resource.Requirement;
 
@@ -69,11 +66,11 @@ public final class IndexWriter {
         for (var attribute : new TreeMap<>(attributes).entrySet()) {
             xml.writeEmptyElement("attribute");
             xml.writeAttribute("name", attribute.getKey());
-            String type = type(attribute.getValue());
+            String type = AttributeValues.type(attribute.getValue());
             if (!type.equals("String")) {
                 xml.writeAttribute("type", type);
             }
-            xml.writeAttribute("value", text(attribute.getValue()));
+            xml.writeAttribute("value", AttributeValues.text(attribute.getValue()));
         }
         for (var directive : new TreeMap<>(directives).entrySet()) {
             xml.writeEmptyElement("directive");
@@ -81,22 +78,5 @@ public final class IndexWriter {
             xml.writeAttribute("value", directive.getValue());
         }
         xml.writeEndElement();
-    }
-
-    private static String type(Object value) {
-        return switch (value) {
-            case Version v -> "Version";
-            case Long l -> "Long";
-            case Double d -> "Double";
-            case Collection<?> c ->
-                c.isEmpty() ? "List" : "List<" + type(c.iterator().next()) + ">";
-            default -> "String";
-        };
-    }
-
-    private static String text(Object value) {
-        return value instanceof Collection<?> list
-                ? list.stream().map(item -> item.toString().replace(",", "\\,")).collect(Collectors.joining(","))
-                : value.toString();
     }
 }

@@ -1,8 +1,12 @@
 package network.mycelium.repository.provider.index;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import network.mycelium.repository.BundleRef;
+import org.apache.felix.utils.resource.CapabilityImpl;
 import org.apache.felix.utils.resource.ResourceImpl;
 import org.osgi.framework.Version;
 
@@ -26,6 +30,23 @@ public final class IndexedResource extends ResourceImpl {
     public void ref(BundleRef value) {
         ref = value;
         version = value == null ? null : Version.parseVersion(value.version());
+    }
+
+    /// Adds the capability `osgi.content` that describes [#ref].
+    public void addContent(String url) {
+        Map<String, Object> content = new HashMap<>();
+        content.put(IndexDocument.CONTENT_NAMESPACE, ref.sha256());
+        content.put("url", url);
+        content.put("size", ref.size());
+        content.put("mime", IndexDocument.BUNDLE_MIME);
+        if (!ref.chunks().isEmpty()) {
+            content.put(
+                    IndexDocument.CHUNKS,
+                    ref.chunks().stream()
+                            .map(chunk -> chunk.sha256() + ":" + chunk.size())
+                            .collect(Collectors.joining(" ")));
+        }
+        addCapability(new CapabilityImpl(this, IndexDocument.CONTENT_NAMESPACE, Map.of(), content));
     }
 
     private Version version() {

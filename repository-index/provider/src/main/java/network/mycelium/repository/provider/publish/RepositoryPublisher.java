@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
 import network.mycelium.repository.BundleRef;
@@ -26,6 +26,7 @@ import network.mycelium.repository.BundleRef.Chunk;
 import network.mycelium.repository.Publisher;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
+import network.mycelium.repository.SourceConverter.BundleFile;
 import network.mycelium.repository.provider.cache.VerifiedStream;
 import network.mycelium.repository.provider.index.BundleInspector;
 import network.mycelium.repository.provider.index.IndexDocument;
@@ -46,10 +47,8 @@ import org.osgi.service.component.annotations.Component;
 /// Keeps a repository folder: `index.xml` and `bundles/NAME-VERSION.jar`. Every bundle is written before the index that
 /// names it, and the index is replaced together with its signature, so whoever reads meanwhile has the old or the new.
 /// Two publishers of one folder wait for each other.
-@Component
+@Component(service = {Publisher.class, RepositoryPublisher.class})
 public final class RepositoryPublisher implements Publisher {
-    private static final String MIME = "application/vnd.osgi.bundle";
-
     private final Path archives;
 
     @Activate
@@ -96,6 +95,16 @@ public final class RepositoryPublisher implements Publisher {
     @Override
     public List<BundleRef> publish(Path repository, Path key, List<Path> bundles, Instant expires)
             throws RepositoryException {
+        List<BundleFile> files = bundles.stream()
+                .map(bundle -> new BundleFile(bundle, bundle.toString(), ""))
+                .toList();
+        return publishFiles(repository, key, files, expires);
+    }
+
+    /// As [#publish], with a license for each bundle whose manifest has none. Synchronized because a file lock only
+    /// keeps other processes out.
+    public synchronized List<BundleRef> publishFiles(
+            Path repository, Path key, List<BundleFile> bundles, Instant expires) throws RepositoryException {
         Ed25519.Signer signer = signer(key);
         if (bundles.isEmpty() && !Files.exists(repository.resolve(IndexDocument.FILE))) {
             throw new RepositoryException(
@@ -117,30 +126,30 @@ public final class RepositoryPublisher implements Publisher {
         }
     }
 
-    private List<BundleRef> publishLocked(Path repository, Ed25519.Signer signer, List<Path> bundles, Instant expires)
+    private List<BundleRef> publishLocked(Path repository, Ed25519.Signer signer, List<BundleFile> bundles, Instant expires)
             throws RepositoryException, IOException {
         IndexDocument old = Files.exists(repository.resolve(IndexDocument.FILE))
                 ? readSigned(repository, signer.id())
                 : new IndexDocument(repository.toAbsolutePath().getFileName().toString(), 0, List.of());
         Map<String, IndexedResource> byId = new HashMap<>();
         old.resources().forEach(r -> byId.put(r.ref().id(), r));
-        List<BundleRef> published = new ArrayList<>();
-        for (Path bundle : bundles) {
-            IndexedResource resource = indexed(bundle, signer);
+        Map<String, BundleRef> published = new LinkedHashMap<>();
+        for (BundleFile bundle : bundles) {
+            IndexedResource resource = indexed(bundle, signer, byId);
             IndexedResource before = byId.put(resource.ref().id(), resource);
             if (before != null && !before.ref().sha256().equals(resource.ref().sha256())) {
                 throw new RepositoryException(
                         Kind.CONFLICT,
-                        "%s is published already with another content. A version never changes: raise Bundle-Version."
-                                .formatted(resource.ref().id()));
+                        "%s (%s) is published already with another content. A version never changes: raise Bundle-Version."
+                                .formatted(resource.ref().id(), bundle.source()));
             }
             AtomicFiles.write(repository.resolve(file(resource.ref())), out -> {
                 // What was signed is what is published, should the file have changed since.
-                try (InputStream in = new VerifiedStream(Files.newInputStream(bundle), resource.ref())) {
+                try (InputStream in = new VerifiedStream(Files.newInputStream(bundle.file()), resource.ref())) {
                     in.transferTo(out);
                 }
             });
-            published.add(resource.ref());
+            published.put(resource.ref().id(), resource.ref());
         }
         var all = new ArrayList<>(byId.values());
         all.sort(Comparator.comparing((IndexedResource r) -> r.ref().symbolicName())
@@ -155,11 +164,11 @@ public final class RepositoryPublisher implements Publisher {
         } catch (GeneralSecurityException e) {
             throw new RepositoryException(Kind.INVALID, "Signing failed: " + e.getMessage() + ".", e);
         }
-        return published;
+        return List.copyOf(published.values());
     }
 
     /// What is to be known of a bundle before it is read.
-    private static long size(Path bundle) throws RepositoryException {
+    static long size(Path bundle) throws RepositoryException {
         try {
             long size = Files.size(bundle);
             if (size > IndexLimits.BUNDLE_BYTES) {
@@ -173,24 +182,34 @@ public final class RepositoryPublisher implements Publisher {
         }
     }
 
-    private static IndexedResource indexed(Path bundle, Ed25519.Signer signer) throws RepositoryException, IOException {
+    /// @param known what is published already, by id; a license that was stated for it stays unless another is given
+    private static IndexedResource indexed(BundleFile file, Ed25519.Signer signer, Map<String, IndexedResource> known)
+            throws RepositoryException, IOException {
+        Path bundle = file.file();
         long size = size(bundle);
-        String name = bundle.toString();
         Map<String, String> headers;
         try (InputStream in = Files.newInputStream(bundle)) {
-            headers = BundleInspector.inspect(name, in);
+            headers = BundleInspector.inspect(file.source(), in);
         }
-        if (headers.getOrDefault(Constants.BUNDLE_LICENSE, "").isBlank()) {
-            throw new RepositoryException(
-                    Kind.INVALID,
-                    "The bundle %s has no Bundle-License. Say under what terms it may be used, e.g. `Bundle-License: MIT`."
-                            .formatted(name));
-        }
-        IndexedResource resource = BundleInspector.resource(name, headers);
+        // Refuses a malformed manifest, before its name and version are used.
+        BundleInspector.resource(file.source(), headers);
         String symbolicName =
                 headers.get(Constants.BUNDLE_SYMBOLICNAME).split(";", 2)[0].strip();
         String version = Version.parseVersion(headers.getOrDefault(Constants.BUNDLE_VERSION, "0"))
                 .toString();
+        if (!IndexDocument.isSymbolicName(symbolicName)) {
+            throw new RepositoryException(
+                    Kind.INVALID,
+                    "The bundle %s is refused: invalid Bundle-SymbolicName \"%s\": expected letters, digits, '_' and '-', divided by dots."
+                            .formatted(file.source(), symbolicName));
+        }
+        if (headers.getOrDefault(Constants.BUNDLE_LICENSE, "").isBlank()) {
+            IndexedResource before = known.get(symbolicName + " " + version);
+            headers.put(
+                    Constants.BUNDLE_LICENSE,
+                    file.license().isBlank() && before != null ? before.ref().licence() : file.license());
+        }
+        IndexedResource resource = BundleInspector.resource(file.source(), headers);
         String sha256 = Sha256.of(bundle);
         List<Chunk> chunks;
         try (InputStream in = Files.newInputStream(bundle)) {
@@ -215,21 +234,7 @@ public final class RepositoryPublisher implements Publisher {
                 headers.get(Constants.BUNDLE_LICENSE),
                 chunks);
         resource.ref(ref);
-        resource.addCapability(new CapabilityImpl(
-                resource,
-                IndexDocument.CONTENT_NAMESPACE,
-                Map.of(),
-                Map.of(
-                        IndexDocument.CONTENT_NAMESPACE,
-                        sha256,
-                        "url",
-                        file(ref),
-                        "size",
-                        size,
-                        "mime",
-                        MIME,
-                        IndexDocument.CHUNKS,
-                        chunks(ref))));
+        resource.addContent(file(ref));
         resource.addCapability(new CapabilityImpl(
                 resource,
                 IndexDocument.SIGNATURE_NAMESPACE,
@@ -238,17 +243,11 @@ public final class RepositoryPublisher implements Publisher {
         return resource;
     }
 
-    private static String chunks(BundleRef ref) {
-        return ref.chunks().stream()
-                .map(chunk -> chunk.sha256() + ":" + chunk.size())
-                .collect(Collectors.joining(" "));
-    }
-
     private static String file(BundleRef ref) {
         return "bundles/" + ref.symbolicName() + "-" + ref.version() + ".jar";
     }
 
-    private static IndexDocument readSigned(Path repository, String publisher) throws RepositoryException {
+    static IndexDocument readSigned(Path repository, String publisher) throws RepositoryException {
         try {
             SignedIndex signed = SignedIndex.parse(Files.readAllBytes(repository.resolve(IndexDocument.FILE)));
             if (!signed.isBy(publisher)) {

@@ -3,7 +3,6 @@ package network.mycelium.repository.provider.source;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +14,8 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
-import network.mycelium.repository.provider.index.BundleInspector;
 import network.mycelium.repository.provider.index.CompactIndex;
 import network.mycelium.repository.provider.index.CompactIndexWriter;
-import network.mycelium.repository.provider.index.IndexDocument;
-import network.mycelium.repository.provider.index.IndexLimits;
 import network.mycelium.repository.provider.index.IndexReader;
 import network.mycelium.repository.provider.index.SignedIndex;
 import network.mycelium.repository.provider.trust.TrustedSource;
@@ -36,11 +32,11 @@ public final class IndexFetcher {
     /// @param fresh the file itself; empty where the copy is the same
     public record Fetched(CompactIndex index, TrustedSource source, Instant expires, Optional<byte[]> fresh) {}
 
-    private final UrlReader reader;
+    private final IndexLoader loader;
     private final Path copies;
 
     public IndexFetcher(UrlReader reader, Path copies) throws IOException {
-        this.reader = reader;
+        this.loader = new IndexLoader(reader);
         this.copies = copies;
         AtomicFiles.createFolders(copies);
         AtomicFiles.clean(copies);
@@ -49,7 +45,8 @@ public final class IndexFetcher {
     /// From the source itself.
     public Fetched fetch(TrustedSource source) throws RepositoryException {
         try {
-            return check(source, read(source.location().resolve(IndexDocument.FILE), IndexLimits.INDEX_BYTES));
+            byte[] file = loader.read(source.location());
+            return check(source, source.publisher().isPresent() ? file : loader.withReferrals(source.location(), file));
         } catch (IOException e) {
             throw new RepositoryException(
                     Kind.UNAVAILABLE, "The index at %s cannot be read: %s.".formatted(source.location(), e), e);
@@ -89,12 +86,6 @@ public final class IndexFetcher {
         Path copy = copyOf(source);
         for (Path file : List.of(compactOf(copy), copy)) {
             AtomicFiles.delete(file);
-        }
-    }
-
-    private byte[] read(URI location, int limit) throws IOException {
-        try (var in = reader.open(location)) {
-            return BundleInspector.readBounded(in, limit, location.toString());
         }
     }
 

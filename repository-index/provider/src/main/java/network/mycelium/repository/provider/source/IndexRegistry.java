@@ -7,7 +7,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -20,7 +19,6 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.provider.index.CompactIndex;
-import network.mycelium.repository.provider.index.IndexDocument;
 import network.mycelium.repository.provider.resolve.IndexCatalog;
 import network.mycelium.repository.provider.resolve.IndexResolver;
 import network.mycelium.repository.provider.source.IndexFetcher.Fetched;
@@ -73,9 +71,7 @@ public final class IndexRegistry implements RepositoryIndex {
 
     IndexRegistry(Path home, Optional<Path> dist, InstantSource clock) throws IOException {
         this.sources = new TrustedSources(home.resolve("state/sources"), builtIn(dist));
-        this.fetcher = new IndexFetcher(
-                new UrlReader(Duration.ofSeconds(10), UrlBundleSource.MINIMUM_BYTES_PER_SECOND),
-                home.resolve("cache/indexes"));
+        this.fetcher = new IndexFetcher(new UrlReader(), home.resolve("cache/indexes"));
         this.clock = clock;
     }
 
@@ -101,7 +97,7 @@ public final class IndexRegistry implements RepositoryIndex {
             return Optional.empty();
         }
         String publisher = Files.readString(repository.resolve("publisher")).strip();
-        return Optional.of(new TrustedSource(folder(repository.toUri()), Optional.of(publisher), -1, ""));
+        return Optional.of(new TrustedSource(repository.toUri().normalize(), Optional.of(publisher), -1, ""));
     }
 
     @Override
@@ -133,7 +129,6 @@ public final class IndexRegistry implements RepositoryIndex {
 
     @Override
     public Source add(URI given, Optional<String> publisher) throws RepositoryException {
-        URI location = folder(given);
         if (publisher.isPresent()) {
             try {
                 Ed25519.publicKey(publisher.get());
@@ -141,6 +136,21 @@ public final class IndexRegistry implements RepositoryIndex {
                 throw new RepositoryException(Kind.INVALID, "No publisher's key: " + e.getMessage() + ".", e);
             }
         }
+        RepositoryException failure = null;
+        for (URI location : IndexLocations.candidates(given)) {
+            try {
+                return addAt(location, publisher);
+            } catch (RepositoryException e) {
+                if (e.kind() != Kind.UNAVAILABLE) {
+                    throw e;
+                }
+                failure = failure == null ? e : failure;
+            }
+        }
+        throw failure;
+    }
+
+    private Source addAt(URI location, Optional<String> publisher) throws RepositoryException {
         TrustedSource source = sources.get(location)
                 .filter(known -> known.publisher().equals(publisher))
                 .orElseGet(() -> new TrustedSource(location, publisher, -1, ""));
@@ -153,7 +163,11 @@ public final class IndexRegistry implements RepositoryIndex {
 
     @Override
     public void remove(URI given) throws RepositoryException {
-        URI location = folder(given);
+        List<URI> candidates = IndexLocations.candidates(given);
+        URI location = candidates.stream()
+                .filter(candidate -> sources.get(candidate).isPresent())
+                .findFirst()
+                .orElse(candidates.getFirst());
         TrustedSource removed = sources.remove(location)
                 .orElseThrow(() -> new RepositoryException(
                         Kind.NOT_FOUND, "There is no source %s; `repo list` shows them.".formatted(location)));
@@ -282,14 +296,5 @@ public final class IndexRegistry implements RepositoryIndex {
                 held.putIfAbsent(source.location(), Held.none(first.getMessage()));
             }
         }
-    }
-
-    private static URI folder(URI given) {
-        URI absolute = given.getScheme() == null ? Path.of(given.getPath()).toUri() : given;
-        String text = absolute.normalize().toString();
-        if (text.endsWith("/" + IndexDocument.FILE)) {
-            text = text.substring(0, text.length() - IndexDocument.FILE.length());
-        }
-        return URI.create(text.endsWith("/") ? text : text + "/");
     }
 }

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -22,7 +23,13 @@ public final class UrlReader {
         this.minimumBytesPerSecond = minimumBytesPerSecond;
     }
 
-    InputStream open(URI location) throws IOException {
+    /// With the limits that apply unless they are configured.
+    public UrlReader() {
+        this(Duration.ofSeconds(10), UrlBundleSource.MINIMUM_BYTES_PER_SECOND);
+    }
+
+    /// @throws NoSuchFileException if there is no such file, on a web server too
+    public InputStream open(URI location) throws IOException {
         return switch (String.valueOf(location.getScheme())) {
             case "file" -> Files.newInputStream(Path.of(location));
             case "http", "https" -> web(location);
@@ -39,7 +46,8 @@ public final class UrlReader {
         int status = connection.getResponseCode();
         if (status != HttpURLConnection.HTTP_OK) {
             connection.disconnect();
-            throw new IOException(location + " answered " + status);
+            String answer = location + " answered " + status;
+            throw status == HttpURLConnection.HTTP_NOT_FOUND ? new NoSuchFileException(answer) : new IOException(answer);
         }
         return new Paced(connection.getInputStream(), location);
     }

@@ -13,7 +13,7 @@ public record TrustedSource(URI location, Optional<String> publisher, long seque
     private static final String UNSIGNED = "unsigned";
     private static final String NONE = "-";
     private static final Pattern LINE =
-            Pattern.compile("(unsigned|ed25519:\\S+) (-1|[0-9]{1,18}) (-|[0-9a-f]{64}) (\\S+)");
+            Pattern.compile("(unsigned|ed25519:\\S+) (-1|[0-9]{1,19}) (-|[0-9a-f]{64}) (\\S+)");
 
     public TrustedSource seen(long newSequence, String newSha256) {
         return new TrustedSource(location, publisher, newSequence, newSha256);
@@ -34,8 +34,8 @@ public record TrustedSource(URI location, Optional<String> publisher, long seque
             throw new IllegalArgumentException("it is not `PUBLISHER SEQUENCE SHA-256 LOCATION`");
         }
         URI location = URI.create(part.group(4));
-        if (!location.isAbsolute() || !location.toString().endsWith("/")) {
-            throw new IllegalArgumentException(location + " is no address of a folder");
+        if (!location.isAbsolute()) {
+            throw new IllegalArgumentException(location + " is not an absolute URL");
         }
         return new TrustedSource(
                 location,

@@ -30,6 +30,10 @@ class IndexReaderTest {
         return IndexReader.read(BASE, xml.getBytes(StandardCharsets.UTF_8), Optional.empty());
     }
 
+    private static byte[] bytes(String xml) {
+        return xml.getBytes(StandardCharsets.UTF_8);
+    }
+
     @Test
     void reads_what_the_osgi_specification_writes() throws Exception {
         IndexDocument index = read(GOOD.formatted("bundles/a.jar"));
@@ -54,12 +58,46 @@ class IndexReaderTest {
     }
 
     @Test
-    void refuses_locations_outside_the_repository() {
+    void a_signed_index_and_one_on_a_web_server_name_no_file_elsewhere() {
         for (String url : new String[] {
             "../../etc/passwd", "/etc/passwd", "file:///etc/passwd", "%2e%2e/%2e%2e/x", "mailto:x", "ftp://h/x"
         }) {
-            assertThatThrownBy(() -> read(GOOD.replace("%s", url))).as(url).isInstanceOf(RepositoryException.class);
+            assertThatThrownBy(() -> IndexReader.read(BASE, bytes(GOOD.replace("%s", url)), Optional.of("key")))
+                    .as(url)
+                    .hasMessageContaining("outside the repository");
         }
+        byte[] local = bytes(GOOD.replace("%s", "file:///etc/passwd"));
+        assertThatThrownBy(() -> IndexReader.read(URI.create("https://example.org/"), local, Optional.empty()))
+                .hasMessageContaining("outside the repository");
+    }
+
+    @Test
+    void of_several_contents_the_first_jar_that_can_be_downloaded_is_taken() throws Exception {
+        String content = """
+                <capability namespace="osgi.content"><attribute name="osgi.content" value="%s"/>\
+                <attribute name="url" value="%s"/><attribute name="mime" value="%s"/>\
+                <attribute name="size" type="Long" value="5"/></capability>""";
+        String contents = content.formatted("AB".repeat(32), "mvn:g/a/1", "application/vnd.osgi.bundle")
+                + content.formatted("CD".repeat(32), "a.pack", "application/x-java-pack200")
+                + content.formatted("EF".repeat(32), "../my lib/a.jar", "application/vnd.osgi.bundle");
+        var ref = read(GOOD.replaceFirst("<capability namespace=\"osgi.content\">.*", contents))
+                .resources()
+                .getFirst()
+                .ref();
+        assertThat(ref.sha256()).isEqualTo("ef".repeat(32));
+        assertThat(ref.location().getPath()).isEqualTo("/my lib/a.jar");
+    }
+
+    @Test
+    void reads_prefixes_extensions_and_other_encodings() throws Exception {
+        String xml = GOOD.formatted("a.jar")
+                .replace("UTF-8", "UTF-16")
+                .replace("<repository xmlns=", "<repo:repository xmlns:x=\"urn:x\" x:name=\"no\" xmlns:repo=")
+                .replace("</repository>", "<x:more><resource/></x:more></repo:repository>")
+                .replace("<resource>", "<resource><x:note/>");
+        IndexDocument index = IndexReader.read(BASE, xml.getBytes(StandardCharsets.UTF_16), Optional.empty());
+        assertThat(index.name()).isEqualTo("r");
+        assertThat(index.resources()).extracting(r -> r.ref().id()).containsExactly("a.b 1.2.3");
     }
 
     @Test
@@ -78,14 +116,15 @@ class IndexReaderTest {
     }
 
     @Test
-    void refuses_a_bundle_without_digest_size_or_twice() {
+    void refuses_a_bundle_without_digest_or_size_and_lists_a_repeated_one_once() throws Exception {
         assertThatThrownBy(() -> read(GOOD.formatted("a.jar").replace("ab".repeat(32), "short")))
                 .hasMessageContaining("digest");
         assertThatThrownBy(() -> read(GOOD.formatted("a.jar").replace("value=\"5\"", "value=\"-5\"")))
                 .hasMessageContaining("size");
         String resource = GOOD.formatted("a.jar").replaceAll("(?s).*(<resource>.*</resource>).*", "$1");
-        assertThatThrownBy(() -> read(GOOD.formatted("a.jar").replace("</repository>", resource + "</repository>")))
-                .hasMessageContaining("twice");
+        assertThat(read(GOOD.formatted("a.jar").replace("</repository>", resource + "</repository>"))
+                        .resources())
+                .hasSize(1);
     }
 
     @Test
@@ -93,7 +132,7 @@ class IndexReaderTest {
         String deep = GOOD.formatted("a.jar")
                 .replace(
                         "<referral url=\"elsewhere\"/>",
-                        "<referral>" + "<x>".repeat(100_000) + "</x>".repeat(100_000) + "</referral>");
+                        "<referral url=\"x\">" + "<x>".repeat(100_000) + "</x>".repeat(100_000) + "</referral>");
         try {
             assertThat(read(deep).resources()).hasSize(1);
         } catch (RepositoryException e) {

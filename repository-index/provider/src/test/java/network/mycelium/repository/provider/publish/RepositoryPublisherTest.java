@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.testing.Seeds;
+import network.mycelium.repository.SourceConverter.BundleFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,15 +81,39 @@ class RepositoryPublisherTest {
     }
 
     @Test
-    void a_bundle_without_licence_is_not_published() throws Exception {
+    void a_license_is_optional_and_a_stated_one_applies_where_the_manifest_has_none() throws Exception {
         key();
+        Path repository = temp.resolve("repository");
+        Path jar = unlicensed("x");
+        assertThat(publisher.publish(repository, key, List.of(jar)))
+                .extracting(BundleRef::licence)
+                .containsExactly("");
+
+        var stated = List.of(new BundleFile(jar, "x", "EPL-2.0"), new BundleFile(bundle("a", "1.0.0", ""), "a", "GPL"));
+        publisher.publishFiles(repository, key, stated, Instant.MAX);
+        publisher.publish(repository, key, List.of(jar));
+        assertThat(publisher.verify(repository, id))
+                .extracting(check -> check.bundle().licence() + check.problem())
+                .containsExactly("MIT", "EPL-2.0");
+    }
+
+    @Test
+    void a_symbolic_name_that_no_index_can_list_is_refused() throws Exception {
+        key();
+        Path repository = temp.resolve("repository");
+        assertThatThrownBy(() -> publisher.publish(repository, key, List.of(unlicensed("../x"))))
+                .hasMessageContaining("invalid Bundle-SymbolicName");
+        assertThat(repository.resolve("index.xml")).doesNotExist();
+    }
+
+    private Path unlicensed(String name) throws IOException {
         Path jar = temp.resolve("x.jar");
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
-        manifest.getMainAttributes().putValue("Bundle-SymbolicName", "x");
+        manifest.getMainAttributes().putValue("Bundle-ManifestVersion", "2");
+        manifest.getMainAttributes().putValue("Bundle-SymbolicName", name);
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-        assertThatThrownBy(() -> publisher.publish(temp.resolve("repository"), key, List.of(jar)))
-                .hasMessageContaining("Bundle-License");
+        return jar;
     }
 
     @Test

@@ -1,0 +1,149 @@
+package network.mycelium.repository.provider.publish;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import network.mycelium.repository.BundleRef;
+import network.mycelium.repository.RepositoryException;
+import network.mycelium.repository.RepositoryException.Kind;
+import network.mycelium.repository.SourceConverter.BundleFile;
+import network.mycelium.repository.provider.cache.VerifiedStream;
+import network.mycelium.repository.provider.index.BundleInspector;
+import network.mycelium.repository.provider.index.IndexReader;
+import network.mycelium.repository.provider.index.IndexedResource;
+import network.mycelium.repository.provider.source.IndexLoader;
+import network.mycelium.repository.provider.source.IndexLocations;
+import network.mycelium.repository.provider.source.UrlReader;
+
+/// Sorts the sources of one publication into those that the core reads itself, bundles and OSGi repositories, and those
+/// that need a [network.mycelium.repository.SourceConverter].
+public final class SourceCollector {
+    private static final Pattern COORDINATES = Pattern.compile("(mvn|wrap):.*|[\\w.-]+(:[^/:]*){2,4}");
+
+    private final UrlReader reader;
+    private final Function<String, Path> paths;
+    private final List<BundleFile> bundles = new ArrayList<>();
+    private final List<BundleRef> indexed = new ArrayList<>();
+    private final List<String> foreign = new ArrayList<>();
+
+    /// @param paths resolves a path as the caller typed it
+    public SourceCollector(UrlReader reader, Function<String, Path> paths) {
+        this.reader = reader;
+        this.paths = paths;
+    }
+
+    public void add(String source) throws RepositoryException {
+        if (COORDINATES.matcher(source).matches() && !Files.exists(paths.apply(source))) {
+            foreign.add(source);
+            return;
+        }
+        try {
+            URI location = source.matches("(file|https?):.*") ? URI.create(source) : paths.apply(source).toUri();
+            if (!location.getScheme().equals("file")) {
+                if (source.endsWith(".jar") || !addIndex(location)) {
+                    foreign.add(source);
+                }
+                return;
+            }
+            Path path = Path.of(location);
+            if (Files.isDirectory(path) || !isZip(path)) {
+                if (!addIndex(location)) {
+                    foreign.add(path.toString());
+                }
+            } else if (isBundle(path)) {
+                bundles.add(new BundleFile(path, path.toString(), ""));
+            } else {
+                foreign.add(path.toString());
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new RepositoryException(Kind.NOT_FOUND, "The source %s cannot be read: %s.".formatted(source, e), e);
+        }
+    }
+
+    private static boolean isZip(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.read() == 'P' && in.read() == 'K';
+        }
+    }
+
+    private static boolean isBundle(Path jar) throws IOException, RepositoryException {
+        RepositoryPublisher.size(jar);
+        try (InputStream in = Files.newInputStream(jar)) {
+            return BundleInspector.isBundle(jar.toString(), in);
+        }
+    }
+
+    /// @return false if it is a Karaf features file
+    private boolean addIndex(URI given) throws IOException, RepositoryException {
+        var loader = new IndexLoader(reader);
+        IOException failure = null;
+        for (URI location : IndexLocations.candidates(given)) {
+            byte[] document;
+            try {
+                document = loader.read(location);
+            } catch (IOException e) {
+                failure = failure == null ? e : failure;
+                continue;
+            }
+            String root = IndexReader.rootElement(document);
+            if (root.equals("repository")) {
+                IndexReader.read(location, loader.withReferrals(location, document), Optional.empty())
+                        .resources()
+                        .stream()
+                        .map(IndexedResource::ref)
+                        .forEach(indexed::add);
+                return true;
+            }
+            if (root.equals("features")) {
+                return false;
+            }
+            throw new RepositoryException(
+                    Kind.INVALID,
+                    "The source %s is refused: it is not a jar, an OSGi repository index or a Karaf features file."
+                            .formatted(given));
+        }
+        throw failure;
+    }
+
+    /// The sources that need the converter.
+    public List<String> foreign() {
+        return List.copyOf(foreign);
+    }
+
+    /// The bundles that were named, and those of the indexes, downloaded and checked against their digests.
+    public List<BundleFile> download(Path directory, List<String> warnings) throws RepositoryException {
+        List<BundleFile> all = new ArrayList<>(bundles);
+        Set<String> ids = new HashSet<>();
+        Set<String> digests = new HashSet<>();
+        for (BundleRef ref : indexed) {
+            if (!digests.add(ref.sha256())) {
+                continue;
+            }
+            if (!ids.add(ref.id())) {
+                warnings.add("%s is skipped: another file is listed as %s too.".formatted(ref.location(), ref.id()));
+                continue;
+            }
+            Path file = directory.resolve(ref.sha256() + ".jar");
+            try (InputStream in = new VerifiedStream(reader.open(ref.location()), ref)) {
+                Files.copy(in, file);
+            } catch (IOException e) {
+                throw new RepositoryException(
+                        Kind.UNAVAILABLE,
+                        "%s cannot be downloaded from %s: %s. Nothing was published."
+                                .formatted(ref.id(), ref.location(), e),
+                        e);
+            }
+            all.add(new BundleFile(file, ref.location().toString(), ref.licence()));
+        }
+        return all;
+    }
+}
