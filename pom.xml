@@ -70,6 +70,7 @@
     <module>vm-manager/qemu</module>
     <module>vm-manager/containers</module>
     <module>repository-index/peers</module>
+    <module>repository-index/maven</module>
     <module>component-manager/director</module>
     <module>bundles/shell/api</module>
     <module>bundles/shell/provider</module>
@@ -146,6 +147,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>repository.peers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><version>${project.version}</version></dependency>

@@ -48,6 +48,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>shell</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>greeter</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>shell.ssh</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.mdns</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -197,6 +198,7 @@
               <artifactItems>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>greeter</artifactId></artifactItem>
+                <artifactItem><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>shell.ssh</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>libp2p.mdns</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId></artifactItem>

@@ -23,7 +23,8 @@ import org.osgi.resource.Wiring;
 public interface RepositoryIndex {
     /// A trusted index.
     ///
-    /// @param location a directory or http(s) URL that holds `index.xml`, ending in a slash; or the index file itself
+    /// @param location a directory or http(s) URL that holds `index.xml`, ending in a slash; or the index file
+    ///     itself
     /// @param publisher id of the key that must have signed it; empty: accepted without signatures
     /// @param sequence the last sequence number seen, -1 before the first refresh
     /// @param bundles how many bundles it lists

@@ -28,7 +28,7 @@ public interface SourceConverter {
 
     /// Converts all sources or none. The same sources give the same bytes.
     ///
-    /// @throws RepositoryException NOT_FOUND or UNAVAILABLE if an artifact cannot be downloaded; INVALID if a source is
-    ///     malformed or unsupported, or a checksum does not match
+    /// @throws RepositoryException NOT_FOUND or UNAVAILABLE if an artifact cannot be downloaded; INVALID if a
+    ///     source is malformed or unsupported, or a checksum does not match
     Result convert(Request request) throws RepositoryException;
 }

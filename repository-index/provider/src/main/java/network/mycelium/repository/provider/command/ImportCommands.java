@@ -62,7 +62,8 @@ public final class ImportCommands implements CommandGroup {
             if (!imported.inEffect()) {
                 sources.report(
                         Level.INFO,
-                        "Proposed; others sign it with `network approve publisher %s`.".formatted(imported.publisher()));
+                        "Proposed; others sign it with `network approve publisher %s`."
+                                .formatted(imported.publisher()));
             }
             return RepositoryCommands.published(imported.bundles());
         }

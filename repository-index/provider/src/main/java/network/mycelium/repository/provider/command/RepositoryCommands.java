@@ -167,7 +167,8 @@ public final class RepositoryCommands implements CommandGroup {
         return table;
     }
 
-    private Object publish(Arguments arguments, PrintStream out) throws RepositoryException, CommandException, IOException {
+    private Object publish(Arguments arguments, PrintStream out)
+            throws RepositoryException, CommandException, IOException {
         Path key = arguments.path(key(arguments, "which private key signs"));
         // A wrong key is reported before anything is downloaded.
         publisher.keyId(key);
@@ -198,8 +199,7 @@ public final class RepositoryCommands implements CommandGroup {
     }
 
     private Object export(Arguments arguments) throws RepositoryException {
-        publisher.exportArchive(
-                arguments.path(0), key(arguments, "which publisher signed it"), arguments.path(1));
+        publisher.exportArchive(arguments.path(0), key(arguments, "which publisher signed it"), arguments.path(1));
         return "Written to " + arguments.word(1) + ".";
     }
 

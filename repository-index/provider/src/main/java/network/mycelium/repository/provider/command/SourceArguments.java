@@ -24,8 +24,8 @@ import network.mycelium.repository.provider.source.UrlReader;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 
-/// The arguments `SOURCE... [--license TEXT] [--feature NAME]` of one command, as bundle files. Closing it deletes those
-/// that were downloaded or generated.
+/// The arguments `SOURCE... [--license TEXT] [--feature NAME]` of one command, as bundle files. Closing it
+/// deletes those that were downloaded or generated.
 final class SourceArguments implements AutoCloseable {
     /// The exit code after which a terminal offers to run the command again with `--yes`.
     private static final int NOT_LOADED = 78;
@@ -55,7 +55,8 @@ final class SourceArguments implements AutoCloseable {
 
     /// @param first position of the first source among the arguments
     List<BundleFile> bundles(int first) throws RepositoryException, CommandException {
-        List<String> sources = arguments.words().subList(first, arguments.words().size());
+        List<String> sources =
+                arguments.words().subList(first, arguments.words().size());
         var collector = new SourceCollector(new UrlReader(), arguments::path);
         for (String source : sources) {
             collector.add(source);

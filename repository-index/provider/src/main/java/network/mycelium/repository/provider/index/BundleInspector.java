@@ -62,8 +62,8 @@ public final class BundleInspector {
                 checkName(name, entry.getName(), names);
                 Matcher versioned = SUPPLEMENTAL_MANIFEST.matcher(entry.getName());
                 int release = versioned.matches() ? Integer.parseInt(versioned.group(1)) : 0;
-                boolean applies =
-                        release > supplementRelease && release <= Runtime.version().feature();
+                boolean applies = release > supplementRelease
+                        && release <= Runtime.version().feature();
                 if (applies || entry.getName().equals("META-INF/MANIFEST.MF")) {
                     byte[] manifest = zip.readNBytes(IndexLimits.MANIFEST_BYTES + 1);
                     if (manifest.length > IndexLimits.MANIFEST_BYTES) {

@@ -53,7 +53,9 @@ final class IndexedBundles {
     }
 
     void add(IndexedResource resource) {
-        if (!isSigned() && resource.getCapabilities(IdentityNamespace.IDENTITY_NAMESPACE).isEmpty()) {
+        if (!isSigned()
+                && resource.getCapabilities(IdentityNamespace.IDENTITY_NAMESPACE)
+                        .isEmpty()) {
             // bnd lists plain jars and other files by their content alone.
             return;
         }
@@ -143,8 +145,8 @@ final class IndexedBundles {
         return document.resolve(URI.create(url.strip().replace(" ", "%20"))).normalize();
     }
 
-    /// An index on a web server never names a local file. A signed one keeps its files in its own directory, because
-    /// archives are unpacked to these paths.
+    /// An index on a web server never names a local file. A signed one keeps its files in its own directory,
+    /// because archives are unpacked to these paths.
     private boolean isAllowed(URI uri) {
         if (uri.getScheme() == null || uri.getPath() == null) {
             return false;
@@ -205,8 +207,8 @@ final class IndexedBundles {
                 : bundles.stream().map(this::normalized).toList();
     }
 
-    /// The bundle with the requirements that it has on this Java release, and with one content at an absolute URL, so
-    /// that it can be written into another index.
+    /// The bundle with the requirements that it has on this Java release, and with one content at an absolute
+    /// URL, so that it can be written into another index.
     private IndexedResource normalized(IndexedResource listed) {
         BundleRef ref = listed.ref();
         var resource = new IndexedResource();

@@ -126,7 +126,8 @@ public final class RepositoryPublisher implements Publisher {
         }
     }
 
-    private List<BundleRef> publishLocked(Path repository, Ed25519.Signer signer, List<BundleFile> bundles, Instant expires)
+    private List<BundleRef> publishLocked(
+            Path repository, Ed25519.Signer signer, List<BundleFile> bundles, Instant expires)
             throws RepositoryException, IOException {
         IndexDocument old = Files.exists(repository.resolve(IndexDocument.FILE))
                 ? readSigned(repository, signer.id())
@@ -182,7 +183,8 @@ public final class RepositoryPublisher implements Publisher {
         }
     }
 
-    /// @param known what is published already, by id; a license that was stated for it stays unless another is given
+    /// @param known what is published already, by id; a license that was stated for it stays unless another is
+    ///     given
     private static IndexedResource indexed(BundleFile file, Ed25519.Signer signer, Map<String, IndexedResource> known)
             throws RepositoryException, IOException {
         Path bundle = file.file();

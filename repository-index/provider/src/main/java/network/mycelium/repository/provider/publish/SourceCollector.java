@@ -47,7 +47,9 @@ public final class SourceCollector {
             return;
         }
         try {
-            URI location = source.matches("(file|https?):.*") ? URI.create(source) : paths.apply(source).toUri();
+            URI location = source.matches("(file|https?):.*")
+                    ? URI.create(source)
+                    : paths.apply(source).toUri();
             if (!location.getScheme().equals("file")) {
                 if (source.endsWith(".jar") || !addIndex(location)) {
                     foreign.add(source);

@@ -66,8 +66,8 @@ public final class IndexLoader {
         }
     }
 
-    /// An unsigned index and all that it refers to (Compendium 132.5.2) as one document, so that a node's copy of it is
-    /// complete. A signed index does not come here: its signature says nothing about other documents.
+    /// An unsigned index and all that it refers to (Compendium 132.5.2) as one document, so that a node's copy
+    /// of it is complete. A signed index does not come here: its signature says nothing about other documents.
     public byte[] withReferrals(URI location, byte[] document) throws IOException, RepositoryException {
         // Saves parsing an unchanged index at each start. Zero bytes are those of UTF-16.
         if (!new String(document, StandardCharsets.ISO_8859_1).replace("\0", "").contains("referral")) {
@@ -112,7 +112,8 @@ public final class IndexLoader {
 
     /// A web server must not make a node read its own disk, or leave TLS.
     private static void checkScheme(URI from, URI to) throws RepositoryException {
-        if (!from.getScheme().equals("file") && !List.of("https", from.getScheme()).contains(to.getScheme())) {
+        if (!from.getScheme().equals("file")
+                && !List.of("https", from.getScheme()).contains(to.getScheme())) {
             throw refused(from, "it refers to " + to + ", but may only refer to https and to its own scheme");
         }
     }

@@ -47,7 +47,9 @@ public final class UrlReader {
         if (status != HttpURLConnection.HTTP_OK) {
             connection.disconnect();
             String answer = location + " answered " + status;
-            throw status == HttpURLConnection.HTTP_NOT_FOUND ? new NoSuchFileException(answer) : new IOException(answer);
+            throw status == HttpURLConnection.HTTP_NOT_FOUND
+                    ? new NoSuchFileException(answer)
+                    : new IOException(answer);
         }
         return new Paced(connection.getInputStream(), location);
     }

@@ -14,8 +14,8 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
-import network.mycelium.testing.Seeds;
 import network.mycelium.repository.SourceConverter.BundleFile;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

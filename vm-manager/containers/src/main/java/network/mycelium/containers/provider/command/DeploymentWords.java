@@ -92,7 +92,10 @@ final class DeploymentWords {
         if (a.has("--ssh-key")) {
             List<String> keys = new ArrayList<>();
             for (String file : a.all("--ssh-key")) {
-                keys.addAll(Files.readString(a.path(file)).lines().filter(line -> !line.isBlank()).toList());
+                keys.addAll(Files.readString(a.path(file))
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .toList());
             }
             machine.put("keys", keys);
         }

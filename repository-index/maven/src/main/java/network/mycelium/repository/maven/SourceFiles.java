@@ -1,0 +1,100 @@
+package network.mycelium.repository.maven;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import network.mycelium.repository.RepositoryException;
+import network.mycelium.repository.RepositoryException.Kind;
+import network.mycelium.repository.maven.resolver.Coordinates;
+import network.mycelium.repository.maven.resolver.MavenSession;
+
+/// Gets the file of a location onto the disk: Maven coordinates, an http(s) URL, a `file:` URL or a path.
+final class SourceFiles {
+    private static final int TIMEOUT_MILLIS = 30_000;
+    /// More than the largest bundle that can be published.
+    private static final long MAX_BYTES = 64L << 20;
+
+    private final MavenSession maven;
+    private final Path directory;
+    private final Map<String, Path> downloaded = new HashMap<>();
+
+    SourceFiles(MavenSession maven, Path directory) {
+        this.maven = maven;
+        this.directory = directory;
+    }
+
+    /// A new file in the work directory.
+    Path temporary() throws IOException {
+        return Files.createTempFile(directory, "source", ".jar");
+    }
+
+    /// @param referrer the features file that names the location; empty if the operator does
+    Path fetch(String location, String referrer) throws RepositoryException {
+        if (location.contains("${")) {
+            throw refused(location, "placeholders are not supported");
+        }
+        // In a features file, GROUP:ARTIFACT:VERSION would be a URL with the scheme GROUP.
+        if (referrer.isEmpty() ? Coordinates.isOne(location) : location.startsWith("mvn:")) {
+            return maven.resolve(Coordinates.parse(location)).getFile().toPath();
+        }
+        try {
+            if (location.matches("https?:.*")) {
+                return download(location);
+            }
+            if (location.matches("[a-z][\\w+.-]+:.*") && !location.startsWith("file:")) {
+                throw refused(location, "the URL scheme %s: is not supported".formatted(location.split(":")[0]));
+            }
+            if (Coordinates.isOne(referrer) || referrer.matches("https?:.*")) {
+                throw refused(location, "the downloaded features file " + referrer + " may not name local files");
+            }
+            String path = location.startsWith("file:")
+                    ? URI.create(location.replace(" ", "%20")).getSchemeSpecificPart()
+                    : location;
+            Path file = Path.of(referrer).toAbsolutePath().resolveSibling(path);
+            if (!Files.isRegularFile(file)) {
+                throw new NoSuchFileException(file.toString());
+            }
+            return file;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new RepositoryException(Kind.UNAVAILABLE, "%s cannot be read: %s.".formatted(location, e), e);
+        }
+    }
+
+    private Path download(String url) throws IOException {
+        if (downloaded.containsKey(url)) {
+            return downloaded.get(url);
+        }
+        URLConnection connection = URI.create(url).toURL().openConnection();
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
+        Path file = temporary();
+        try (InputStream in = connection.getInputStream();
+                OutputStream out = Files.newOutputStream(file)) {
+            long size = 0;
+            byte[] buffer = new byte[64 << 10];
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                size += n;
+                if (size > MAX_BYTES) {
+                    throw new IOException("it is larger than " + MAX_BYTES + " bytes");
+                }
+                out.write(buffer, 0, n);
+            }
+            if (size < connection.getContentLengthLong()) {
+                throw new IOException("it ended after " + size + " bytes");
+            }
+        }
+        downloaded.put(url, file);
+        return file;
+    }
+
+    static RepositoryException refused(String source, String why) {
+        return new RepositoryException(Kind.INVALID, "%s is refused: %s.".formatted(source, why));
+    }
+}
