@@ -55,7 +55,9 @@ class RandomOperationsIT {
                     plan.stop()
                             .forEach(b ->
                                     expected.addAll(List.of("STOPPED " + b, "UNRESOLVED " + b, "UNINSTALLED " + b)));
-                    assertThat(plan.restart()).isEmpty();
+                    plan.restart()
+                            .forEach(b -> expected.addAll(
+                                    List.of("STOPPED " + b, "UNRESOLVED " + b, "RESOLVED " + b, "STARTED " + b)));
                     core.manager().run(plan, text -> {});
                     done++;
                 } catch (ComponentException e) {

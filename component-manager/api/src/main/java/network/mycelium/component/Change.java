@@ -11,9 +11,10 @@ public record Change(Kind kind, String spec, String holder, boolean force) {
         /// Gives up the holder's wish; the component goes if nobody else needs it.
         UNLOAD,
         /// To the highest version that the spec allows, beside the old one until it is ready. Never to one that is
-        /// older than what runs, unless the spec does not allow that.
+        /// older than what runs, unless the spec does not allow that. The spec may also name a library that
+        /// components use: then its users move.
         UPDATE,
-        /// Back to the version that ran before the last update.
+        /// Back to the bundles and wires from before the last update.
         ROLLBACK
     }
 }

@@ -15,8 +15,9 @@ import java.util.List;
 /// @param keep bundles that the component uses and that are there already
 /// @param refresh removed bundles whose class loaders go at once; those missing here wait until nobody uses their
 ///     classes
-/// @param restart unrelated bundles that would be restarted: always empty, because such a change is not planned
-/// @param warnings what may still be missing at run time
+/// @param restart bundles that stay, and are restarted because they or their providers are rewired; in the order of
+///     their start
+/// @param warnings what may still be missing at run time, and who still uses an old version
 public record Plan(
         Change change,
         long generation,
@@ -33,6 +34,6 @@ public record Plan(
 
     /// Whether the plan changes only who holds the component.
     public boolean changesNoBundle() {
-        return install.isEmpty() && stop.isEmpty();
+        return install.isEmpty() && stop.isEmpty() && restart.isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package network.mycelium.repository;
 
+import java.io.InputStream;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -7,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
+import org.osgi.resource.Capability;
+import org.osgi.resource.Requirement;
 import org.osgi.resource.Resource;
 import org.osgi.resource.Wire;
 import org.osgi.resource.Wiring;
@@ -37,17 +40,36 @@ public interface RepositoryIndex {
     /// @param present what is installed already, resolved or not; preferred over anything in an index
     /// @param wirings the wirings of those in `present` that are resolved
     /// @param avoid digests of bundles that must not be chosen from an index
+    /// @param ranking decides between the candidates of each requirement
     record Request(
             List<String> requirements,
             Collection<? extends Resource> present,
             Map<Resource, Wiring> wirings,
-            Set<String> avoid) {}
+            Set<String> avoid,
+            Ranking ranking) {
+
+        /// A request that prefers present resources, then higher versions.
+        public Request(
+                List<String> requirements,
+                Collection<? extends Resource> present,
+                Map<Resource, Wiring> wirings,
+                Set<String> avoid) {
+            this(requirements, present, wirings, avoid, (requirement, candidates) -> candidates);
+        }
+    }
+
+    /// Orders and filters the candidates of a requirement, as a resolver hook does in the framework.
+    interface Ranking {
+        /// @param candidates the present ones first, then those of the indexes by descending version
+        /// @return those that may be chosen, the preferred one first
+        List<Capability> rank(Requirement requirement, List<Capability> candidates);
+    }
 
     /// A solution.
     ///
     /// @param roots for each requirement of the request, in its order, the resource that meets it
     /// @param install the bundles that are not present and have to be, in a stable order
-    /// @param wires which resource is wired to which, for those to install
+    /// @param wires which resource is wired to which, for all that were not resolved; also for required services
     /// @param warnings requirements on services that no known bundle declares; they may still be met at run time
     record Resolution(
             List<Resource> roots,
@@ -97,5 +119,12 @@ public interface RepositoryIndex {
 
     /// Finds bundles that meet the requirements together with what they in turn require. Deterministic: the same
     /// indexes and request give the same answer. Present resources are preferred, then higher versions.
+    /// A required service is met by a provider that shares the class of its interface with the consumer.
     Resolution resolve(Request request) throws Unresolvable;
+
+    /// Reads the capabilities and requirements of a bundle, which no index need list. Passed as present in a
+    /// [Request], the result is installed only if the resolution needs it.
+    default Resource describe(BundleRef bundle, InputStream jar) throws RepositoryException {
+        throw new RepositoryException(RepositoryException.Kind.NOT_FOUND, "No index lists " + bundle.id() + ".");
+    }
 }

@@ -195,16 +195,25 @@ final class Reconciler {
     /// stays beside.
     private void replaceOther(Assignment wanted) throws ComponentException {
         List<ComponentStatus> loaded = loaded(wanted.component());
-        if (loaded.size() != 1 || isAllowed(wanted, loaded.getFirst())) {
-            return;
-        }
         boolean ours = leases.containsKey(wanted.component()) || wanted.mode() == Mode.ON_DEMAND;
-        if (ours || loaded.getFirst().holders().isEmpty()) {
+        boolean isOther = loaded.size() == 1
+                && !isAllowed(wanted, loaded.getFirst())
+                && (ours || loaded.getFirst().holders().isEmpty());
+        if (isOther || (loaded.isEmpty() && wanted.mode() == Mode.RUN && isUsedInOtherVersion(wanted))) {
             manager.run(
                     manager.plan(new Change(Change.Kind.UPDATE, wanted.spec(), wanted.holder(), false)),
                     ComponentManager.Progress.NONE);
             LOG.log(Level.INFO, "updated to {0} as directed", wanted.spec());
         }
+    }
+
+    /// Whether it is a library that components use in a version that is not allowed. An update moves them.
+    private boolean isUsedInOtherVersion(Assignment wanted) {
+        String prefix = wanted.component() + " ";
+        return manager.components().stream()
+                .flatMap(component -> component.bundles().stream())
+                .filter(bundle -> bundle.startsWith(prefix))
+                .anyMatch(bundle -> !Versions.parse(wanted.versions()).includes(bundle.substring(prefix.length())));
     }
 
     /// By a lease in the name of what wants it now.

@@ -5,25 +5,26 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.ComponentManager.Progress;
-import network.mycelium.component.StateHandOver;
 import network.mycelium.component.provider.event.Events;
-import network.mycelium.component.provider.framework.BoundedCall;
+import network.mycelium.component.provider.framework.Difference;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
+import network.mycelium.component.provider.framework.ResolutionFailure;
 import network.mycelium.component.provider.framework.ThreadLeaks;
-import network.mycelium.component.provider.plan.Closures;
+import network.mycelium.component.provider.framework.Wires;
 import network.mycelium.component.provider.plan.Draft;
 import network.mycelium.component.provider.plan.Planner;
 import network.mycelium.component.provider.state.Journal;
@@ -34,15 +35,17 @@ import network.mycelium.repository.BundleStore;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
-import org.osgi.framework.ServiceReference;
 
-/// Carries one draft out: everything is fetched and checked first, then installed beside what runs, started and
-/// watched until it is ready; only then the journal takes the new set, and what is no longer needed goes. Until
-/// the journal has it, any failure removes what was added.
+/// Carries out one draft. New bundles are verified, then started beside the old ones where that is possible. When they
+/// are ready, their dependents are rewired. Only when those are ready too does the journal take the new set. Until
+/// then any failure restores the old set and its wiring.
 ///
 /// Threading: one change at a time; the manager sees to it.
 final class ChangeRunner {
     private static final Logger LOG = System.getLogger(ChangeRunner.class.getName());
+    /// How the JDK reports a port or a file lock that the old version may hold.
+    private static final Pattern IN_USE =
+            Pattern.compile("BindException|Address already in use|OverlappingFileLockException");
 
     private final BundleContext context;
     private final BundleStore store;
@@ -52,6 +55,7 @@ final class ChangeRunner {
     private final Journal journal;
     private final Events events;
     private final Supplier<Duration> readyTimeout;
+    private final SetRestorer restorer;
 
     ChangeRunner(
             BundleContext context,
@@ -70,308 +74,297 @@ final class ChangeRunner {
         this.journal = journal;
         this.events = events;
         this.readyTimeout = readyTimeout;
+        this.restorer = new SetRestorer(store, fetcher, installed);
     }
 
     /// @return the set after the change
-    NodeSet run(Draft draft, NodeSet set, Progress progress) throws ComponentException {
+    NodeSet run(Draft draft, Progress progress) throws ComponentException {
         if (!journal.refusal().isEmpty()) {
             throw new ComponentException(Kind.STORAGE, journal.refusal());
         }
-        Map<String, BundleRef> known = new HashMap<>(set.bundles());
-        draft.install().forEach(ref -> known.put(ref.sha256(), ref));
-        Set<String> removed = new HashSet<>();
-        draft.remove().forEach(bundle -> InstalledBundles.digest(bundle).ifPresent(removed::add));
-        NodeSet next = commit(draft, set, known, progress);
-        // What is in the journal counts; whatever fails from here on leaves something behind and undoes nothing.
-        try {
-            store.retain("components", List.copyOf(next.bundles().keySet()));
-            if (!draft.replaceFirst()) {
-                remove(draft, progress);
-            }
-        } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "what " + draft.plan().component() + " no longer needs was not all removed", e);
-        }
-        return settled(next, known, removed);
-    }
-
-    /// All up to the record in the journal, or nothing.
-    private NodeSet commit(Draft draft, NodeSet set, Map<String, BundleRef> known, Progress progress)
-            throws ComponentException {
         Map<String, BundleStore.Content> bytes = fetcher.loadAll(draft.install(), progress);
-        List<Bundle> added = new ArrayList<>();
-        Optional<HandOver> handOver = Optional.empty();
-        boolean removedFirst = false;
-        boolean committed = false;
+        var attempt = new Attempt(draft, bytes, progress);
         try {
-            if (draft.replaceFirst()) {
-                removedFirst = true;
-                remove(draft, progress);
+            return attempt.run(draft.replaceFirst());
+        } catch (ComponentException e) {
+            if (attempt.stoppedOld || draft.plan().stop().isEmpty() || !isInUse(e)) {
+                throw e;
             }
-            install(draft, bytes, added, progress);
-            if (draft.replaced().isPresent() && draft.subject().isPresent() && !draft.replaceFirst()) {
-                handOver = handOver(draft);
-            }
-            NodeSet next = next(draft, set, known);
-            journal.append(next);
-            committed = true;
-            return next;
-        } catch (IOException e) {
-            throw new ComponentException(
-                    Kind.STORAGE,
-                    "The change was undone, because the journal cannot be written: " + e.getMessage() + ".",
-                    e);
-        } finally {
-            // Also when a bundle brings about an error that nobody thought of.
-            if (!committed) {
-                handOver.ifPresent(HandOver::resume);
-                undo(draft, set, added, removedFirst);
-            }
+            progress.report("a port or lock is in use: stopping the old version first"
+                    + " (singleton:=true in Bundle-SymbolicName does that at once)");
+            return new Attempt(draft, bytes, progress).run(true);
         }
     }
 
-    private void install(Draft draft, Map<String, BundleStore.Content> bytes, List<Bundle> added, Progress progress)
-            throws ComponentException {
-        if (draft.install().isEmpty()) {
-            return;
+    private static boolean isInUse(Throwable failure) {
+        return failure != null && (IN_USE.matcher(failure.toString()).find() || isInUse(failure.getCause()));
+    }
+
+    /// Installs and starts whatever the set runs and the framework lacks.
+    ///
+    /// @param limit for fetching what turns out to be corrupt in the cache
+    /// @return what went wrong
+    List<String> restore(NodeSet set, Duration limit) {
+        Map<String, Bundle> there = installed.all();
+        Set<String> missing = new HashSet<>(set.running());
+        missing.removeAll(there.keySet());
+        return restorer.restore(set, Wires.observed(set, there.values()), missing, missing, limit);
+    }
+
+    /// One try at a draft: all of it, or nothing.
+    private final class Attempt {
+        private final Draft draft;
+        private final Map<String, BundleStore.Content> bytes;
+        private final Progress progress;
+        private final Optional<StateTransfer> state;
+        private final Set<String> wereInstalled;
+        private final Set<String> wereStarted = new HashSet<>();
+        private boolean stoppedOld;
+
+        Attempt(Draft draft, Map<String, BundleStore.Content> bytes, Progress progress) {
+            this.draft = draft;
+            this.bytes = bytes;
+            this.progress = progress;
+            this.state = draft.replaced()
+                    .flatMap(old -> draft.subject()
+                            .filter(next -> !next.root().equals(old.root()))
+                            .map(next -> new StateTransfer(context, installed, old, next, readyTimeout.get())));
+            Map<String, Bundle> all = installed.all();
+            this.wereInstalled = all.keySet();
+            all.forEach((digest, bundle) -> {
+                if (InstalledBundles.isStarted(bundle)) {
+                    wereStarted.add(digest);
+                }
+            });
         }
-        try {
-            for (BundleRef ref : draft.install()) {
-                progress.report("installing " + ref.id());
-                added.add(installed.install(ref, bytes.get(ref.sha256())));
+
+        NodeSet run(boolean replaceFirst) throws ComponentException {
+            NodeSet next = commit(replaceFirst);
+            // The journal counts now: a failure from here on leaves something behind and undoes nothing.
+            try {
+                store.retain("components", List.copyOf(next.bundles().keySet()));
+                if (!draft.plan().changesNoBundle()) {
+                    remove(difference().remove());
+                }
+            } catch (RuntimeException e) {
+                LOG.log(Level.ERROR, "what " + draft.plan().component() + " no longer needs was not all removed", e);
             }
-            if (!installed.resolve(added, progress::report)) {
+            return next;
+        }
+
+        private NodeSet commit(boolean replaceFirst) throws ComponentException {
+            boolean committed = false;
+            try {
+                installed.hook().follow(draft.next());
+                if (replaceFirst) {
+                    replace();
+                } else if (!draft.plan().changesNoBundle()) {
+                    addBeside();
+                }
+                NodeSet next = Wires.observed(draft.next(), installed.all().values());
+                journal.append(next);
+                committed = true;
+                return next;
+            } catch (IOException e) {
+                throw new ComponentException(
+                        Kind.STORAGE,
+                        "The change was undone, because the journal cannot be written: " + e.getMessage() + ".",
+                        e);
+            } finally {
+                // Also when a bundle causes an unexpected error.
+                if (!committed) {
+                    undo();
+                }
+            }
+        }
+
+        private void addBeside() throws ComponentException {
+            List<Bundle> added = install();
+            start(added, added, added);
+            if (state.isPresent()) {
+                state.get().transfer();
+            }
+            if (!draft.plan().restart().isEmpty() || !difference().rewire().isEmpty()) {
+                rewire(false);
+            }
+        }
+
+        private void replace() throws ComponentException {
+            if (state.isPresent()) {
+                state.get().release();
+            }
+            rewire(true);
+            if (state.isPresent()) {
+                state.get().adopt();
+            }
+        }
+
+        private Difference difference() {
+            return Difference.between(installed, draft.before(), draft.next());
+        }
+
+        /// Stops the dependents and removes the old bundles, then starts the dependents with their new wires.
+        private void rewire(boolean withNewBundles) throws ComponentException {
+            stoppedOld = true;
+            Difference difference = difference();
+            // The framework restarts bundles that were installed by hand.
+            List<Bundle> dependents = difference.rewire().stream()
+                    .filter(bundle -> InstalledBundles.digest(bundle).isPresent())
+                    .toList();
+            List<Bundle> started = new ArrayList<>(dependents);
+            started.removeIf(bundle -> !InstalledBundles.isStarted(bundle));
+            // A dependent that was not ready before does not fail the change.
+            List<Bundle> awaited = new ArrayList<>(started);
+            awaited.removeIf(bundle -> !readiness.problem(List.of(bundle)).isEmpty());
+            List<Bundle> resolved = new ArrayList<>(dependents);
+            for (Bundle bundle : dependents.reversed()) {
+                progress.report("stopping " + Planner.id(bundle) + " to rewire it");
+                report(List.of(installed.stop(bundle)));
+                if (installed.isStopping(List.of(bundle))) {
+                    throw notRewired(Planner.id(bundle) + " did not stop in time");
+                }
+            }
+            remove(difference.remove());
+            List<Bundle> added = withNewBundles ? install() : List.of();
+            String problem = installed.rewire(difference.rewire());
+            if (!problem.isEmpty()) {
+                throw notRewired(problem);
+            }
+            List.of(resolved, started, awaited).forEach(bundles -> bundles.addAll(added));
+            start(resolved, started, awaited);
+        }
+
+        private ComponentException notRewired(String problem) {
+            return new ComponentException(
+                    unlessNodeStops(Kind.NOT_READY),
+                    "The change of %s was undone, because its dependents cannot be rewired: %s."
+                            .formatted(draft.plan().component(), problem));
+        }
+
+        private List<Bundle> install() throws ComponentException {
+            List<Bundle> added = new ArrayList<>();
+            try {
+                for (BundleRef ref : draft.install()) {
+                    progress.report("installing " + ref.id());
+                    added.add(installed.install(ref, bytes.get(ref.sha256())));
+                }
+                return added;
+            } catch (BundleException e) {
+                throw new ComponentException(
+                        unlessNodeStops(Kind.REFUSED),
+                        "The framework refused a bundle: " + InstalledBundles.words(e) + ".",
+                        e);
+            }
+        }
+
+        private void start(List<Bundle> resolved, List<Bundle> started, List<Bundle> awaited)
+                throws ComponentException {
+            if (!installed.resolve(resolved, progress::report)) {
                 throw new ComponentException(
                         Kind.UNRESOLVABLE,
-                        "The framework does not resolve %s although the index does; their manifests and the index differ. Publish them again."
-                                .formatted(draft.plan().install()));
+                        "%s cannot be loaded: %s."
+                                .formatted(draft.plan().component(), ResolutionFailure.explain(installed, resolved)));
             }
-            for (Bundle bundle : added) {
+            Map<String, Bundle> all = installed.all();
+            for (Bundle bundle : draft.next().running().stream()
+                    .map(all::get)
+                    .filter(Objects::nonNull)
+                    .filter(started::contains)
+                    .toList()) {
                 progress.report("starting " + Planner.id(bundle));
                 startOne(bundle);
             }
-            String problem = readiness.await(added, readyTimeout.get());
-            if (!problem.isEmpty()) {
-                throw new ComponentException(
-                        unlessNodeStops(Kind.NOT_READY),
-                        "%s was not ready within %s and was removed again: %s."
-                                .formatted(
-                                        draft.plan().component(),
-                                        InstalledBundles.seconds(readyTimeout.get()),
-                                        problem));
-            }
-        } catch (BundleException e) {
-            throw new ComponentException(
-                    unlessNodeStops(Kind.REFUSED),
-                    "The framework refused a bundle: " + InstalledBundles.words(e) + ".",
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ComponentException(Kind.NOT_READY, "Interrupted; the change was undone.", e);
-        }
-    }
-
-    /// What fails because the node stops tells nothing of the component, which is tried again after the next start.
-    private Kind unlessNodeStops(Kind failure) {
-        return readiness.nodeStops() ? Kind.UNAVAILABLE : failure;
-    }
-
-    private void startOne(Bundle bundle) throws ComponentException {
-        try {
-            installed.start(bundle);
-        } catch (BundleException e) {
-            Throwable root = InstalledBundles.root(e);
-            throw new ComponentException(
-                    unlessNodeStops(Kind.NOT_READY),
-                    "%s did not start and was removed again: %s."
-                            .formatted(
-                                    Planner.id(bundle),
-                                    root == e || root instanceof TimeoutException ? e.getMessage() : root.toString()),
-                    e);
-        }
-    }
-
-    /// The old version's promise to go on if the new one fails.
-    private record HandOver(BundleContext context, ServiceReference<StateHandOver> reference, StateHandOver old) {
-        /// The change is undone whatever comes of it, and its caller told why.
-        void resume() {
             try {
-                old.resume();
-            } catch (RuntimeException | LinkageError e) {
-                LOG.log(Level.ERROR, Planner.id(reference.getBundle()) + " did not take its state back", e);
-            } finally {
-                context.ungetService(reference);
+                String problem = readiness.await(awaited, readyTimeout.get());
+                if (!problem.isEmpty()) {
+                    throw new ComponentException(
+                            unlessNodeStops(Kind.NOT_READY),
+                            "%s was not ready within %s and was removed again: %s."
+                                    .formatted(
+                                            draft.plan().component(),
+                                            InstalledBundles.seconds(readyTimeout.get()),
+                                            problem));
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ComponentException(Kind.NOT_READY, "Interrupted; the change was undone.", e);
             }
         }
-    }
 
-    private Optional<HandOver> handOver(Draft draft) throws ComponentException {
-        Map<String, Bundle> all = installed.all();
-        var from = service(all.get(draft.replaced().get().root()));
-        var to = service(all.get(draft.subject().get().root()));
-        if (from == null || to == null) {
-            return Optional.empty();
-        }
-        StateHandOver old = context.getService(from);
-        StateHandOver fresh = context.getService(to);
-        if (old == null || fresh == null) {
-            return Optional.empty();
-        }
-        var promise = new HandOver(context, from, old);
-        boolean adopted = false;
-        try {
-            BoundedCall.run("state hand-over", readyTimeout.get(), () -> {
-                fresh.adopt(old.release());
-                return null;
-            });
-            adopted = true;
-            return Optional.of(promise);
-        } catch (Exception e) {
-            throw new ComponentException(
-                    Kind.NOT_READY,
-                    "%s did not take over the state of %s and was removed again: %s."
-                            .formatted(
-                                    draft.subject().get().key(),
-                                    draft.replaced().get().key(),
-                                    e),
-                    e);
-        } finally {
-            context.ungetService(to);
-            if (!adopted) {
-                promise.resume();
-            }
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static ServiceReference<StateHandOver> service(Bundle bundle) {
-        ServiceReference<?>[] references = bundle == null ? null : bundle.getRegisteredServices();
-        for (ServiceReference<?> reference : references == null ? new ServiceReference<?>[0] : references) {
-            if (List.of((String[]) reference.getProperty("objectClass")).contains(StateHandOver.class.getName())) {
-                return (ServiceReference<StateHandOver>) reference;
-            }
-        }
-        return null;
-    }
-
-    private static NodeSet next(Draft draft, NodeSet set, Map<String, BundleRef> known) {
-        Map<String, ComponentRecord> components = new HashMap<>(set.components());
-        draft.replaced().ifPresent(old -> components.remove(old.key()));
-        draft.subject().ifPresent(c -> components.put(c.key(), c));
-        NodeSet next = set.next(components, known);
-        // Whoever forced a rejected bundle in wants it judged anew.
-        return draft.subject()
-                .filter(c -> !c.quarantined())
-                .map(c -> next.trusting(c.root()))
-                .orElse(next);
-    }
-
-    /// The set with the closures as they are now: an update may have moved others to the new version's services, and a
-    /// restart may have wired what ran unwired before.
-    ///
-    /// @param known all bundles that any closure may hold
-    /// @param removed what is no longer installed because nobody needs it, and not because it could not be had
-    private NodeSet settled(NodeSet next, Map<String, BundleRef> known, Set<String> removed) {
-        Map<String, List<String>> actual = Closures.of(installed, next, removed);
-        Map<String, ComponentRecord> components = new HashMap<>();
-        boolean changed = false;
-        for (ComponentRecord c : next.components().values()) {
-            List<String> closure = actual.getOrDefault(c.key(), c.bundles());
-            changed |= !Set.copyOf(closure).equals(Set.copyOf(c.bundles()));
-            components.put(c.key(), c.withBundles(closure));
-        }
-        if (!changed) {
-            return next;
-        }
-        NodeSet settled = next.next(components, known);
-        try {
-            journal.append(settled);
-            return settled;
-        } catch (IOException e) {
-            // The set before is complete as well: it starts the same bundles, only grouped otherwise.
-            LOG.log(Level.WARNING, "the journal cannot be written", e);
-            return next;
-        }
-    }
-
-    private void remove(Draft draft, Progress progress) {
-        if (draft.remove().isEmpty()) {
-            return;
-        }
-        progress.report("removing " + String.join(", ", draft.plan().stop()));
-        ThreadLeaks threads = installed.threadsOf(draft.remove());
-        List<String> problems = new ArrayList<>(installed.remove(draft.remove()));
-        // Where something still stops, its threads are no news.
-        List<String> leaked = installed.isStopping(draft.remove()) ? List.of() : threads.find();
-        if (!leaked.isEmpty()) {
-            problems.add("threads still running: " + String.join(", ", leaked));
-        }
-        if (!problems.isEmpty()) {
-            events.tell(
-                    Type.LEAKED,
-                    draft.plan().component(),
-                    draft.replaced()
-                            .map(ComponentRecord::version)
-                            .orElse(draft.plan().version()),
-                    draft.plan().change().holder(),
-                    String.join("; ", problems));
-        }
-    }
-
-    private void undo(Draft draft, NodeSet set, List<Bundle> added, boolean removedFirst) {
-        List<String> problems = new ArrayList<>(installed.remove(added.reversed()));
-        if (removedFirst) {
-            problems.addAll(restore(set, readyTimeout.get()));
-        }
-        if (!problems.isEmpty()) {
-            events.tell(
-                    Type.LEAKED,
-                    draft.plan().component(),
-                    draft.plan().version(),
-                    draft.plan().change().holder(),
-                    String.join("; ", problems));
-        }
-    }
-
-    /// Installs and starts whatever the set runs and the framework lacks, from the cache: nobody waits for a source
-    /// here. One bad bundle stops no other.
-    ///
-    /// @param limit for fetching what turns out to be corrupt in the cache
-    /// @return what went wrong, in words
-    List<String> restore(NodeSet set, Duration limit) {
-        List<String> problems = new ArrayList<>();
-        List<Bundle> added = new ArrayList<>();
-        Map<String, Bundle> there = installed.all();
-        for (String digest : set.running()) {
-            if (there.containsKey(digest)) {
-                continue;
-            }
-            try {
-                added.add(installBack(set, digest, limit));
-            } catch (ComponentException | BundleException | RuntimeException e) {
-                problems.add(set.id(digest) + ": " + InstalledBundles.words(e));
-            }
-        }
-        installed.resolve(added, Progress.NONE::report);
-        for (Bundle bundle : added) {
+        private void startOne(Bundle bundle) throws ComponentException {
             try {
                 installed.start(bundle);
             } catch (BundleException e) {
-                problems.add(Planner.id(bundle) + ": " + InstalledBundles.words(e));
+                Throwable root = InstalledBundles.root(e);
+                boolean isNew =
+                        !wereInstalled.contains(InstalledBundles.digest(bundle).orElseThrow());
+                throw new ComponentException(
+                        unlessNodeStops(Kind.NOT_READY),
+                        "%s did not start %s: %s."
+                                .formatted(
+                                        Planner.id(bundle),
+                                        isNew
+                                                ? "and was removed again"
+                                                : "with its new wiring, and the change was undone",
+                                        root == e || root instanceof TimeoutException
+                                                ? e.getMessage()
+                                                : root.toString()),
+                        e);
             }
         }
-        return problems;
+
+        private void remove(List<Bundle> bundles) {
+            if (bundles.isEmpty()) {
+                return;
+            }
+            progress.report("removing "
+                    + String.join(", ", bundles.stream().map(Planner::id).toList()));
+            ThreadLeaks threads = installed.threadsOf(bundles);
+            List<String> problems = new ArrayList<>(installed.remove(bundles));
+            // The threads of a bundle that still stops are no leak.
+            List<String> leaked = installed.isStopping(bundles) ? List.of() : threads.find();
+            if (!leaked.isEmpty()) {
+                problems.add("threads still running: " + String.join(", ", leaked));
+            }
+            report(problems);
+        }
+
+        private void undo() {
+            // An interrupt must not keep the old bundles from starting.
+            boolean interrupted = Thread.interrupted();
+            try {
+                report(restorer.restore(
+                        draft.next(),
+                        draft.before(),
+                        wereInstalled,
+                        stoppedOld ? wereStarted : Set.of(),
+                        readyTimeout.get()));
+                state.ifPresent(StateTransfer::undo);
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+
+        private void report(List<String> problems) {
+            String text = String.join(
+                    "; ", problems.stream().filter(p -> !p.isEmpty()).toList());
+            if (!text.isEmpty()) {
+                events.tell(
+                        Type.LEAKED,
+                        draft.plan().component(),
+                        draft.replaced()
+                                .map(ComponentRecord::version)
+                                .orElse(draft.plan().version()),
+                        draft.plan().change().holder(),
+                        text);
+            }
+        }
     }
 
-    private Bundle installBack(NodeSet set, String digest, Duration limit) throws ComponentException, BundleException {
-        BundleRef ref = set.bundles().get(digest);
-        if (ref == null) {
-            throw new ComponentException(
-                    Kind.NOT_FOUND, "the journal does not say what it is; load the component that needs it anew");
-        }
-        if (!store.contains(digest)) {
-            throw new ComponentException(
-                    Kind.UNAVAILABLE, "it is not in the cache; it is fetched as soon as a source has it");
-        }
-        return installed.install(ref, fetcher.load(ref, Progress.NONE, limit).content());
+    /// A failure while the node stops says nothing about the component, which is tried again after the next start.
+    private Kind unlessNodeStops(Kind failure) {
+        return readiness.nodeStops() ? Kind.UNAVAILABLE : failure;
     }
 }

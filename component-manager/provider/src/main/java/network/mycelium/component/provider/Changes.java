@@ -1,6 +1,8 @@
 package network.mycelium.component.provider;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.component.Change;
@@ -70,13 +72,9 @@ final class Changes {
 
     /// Under the lock.
     void carryOut(Draft draft, String cause, Progress progress) throws ComponentException {
-        carryOut(draft, set, cause, progress);
-    }
-
-    private void carryOut(Draft draft, NodeSet base, String cause, Progress progress) throws ComponentException {
         Plan plan = draft.plan();
         try {
-            set = runner.run(draft, base, progress);
+            set = runner.run(draft, progress);
         } catch (ComponentException e) {
             events.tell(Type.CHANGE_FAILED, plan.component(), plan.version(), cause, e.getMessage());
             throw e;
@@ -92,10 +90,17 @@ final class Changes {
             case UPDATE -> Type.UPDATED;
             case ROLLBACK -> Type.ROLLED_BACK;
         };
-        String version = draft.subject().or(draft::replaced).orElseThrow().version();
-        String detail = draft.subject().isPresent()
-                ? draft.replaced().map(old -> "from " + old.version()).orElse("")
-                : "";
+        String version = plan.change().kind() == Change.Kind.UNLOAD
+                ? draft.replaced().orElseThrow().version()
+                : plan.version();
+        List<String> details = new ArrayList<>();
+        draft.replaced()
+                .filter(old -> draft.subject().isPresent())
+                .ifPresent(old -> details.add("from " + old.version()));
+        if (!plan.restart().isEmpty()) {
+            details.add("restarted " + String.join(", ", plan.restart()));
+        }
+        String detail = String.join("; ", details);
         events.tell(type, plan.component(), version, cause, detail);
     }
 
@@ -114,7 +119,7 @@ final class Changes {
     void takeBack(ComponentRecord component, String problem, long nowMillis) throws ComponentException {
         NodeSet base = set.rejecting(component, problem, nowMillis);
         var change = new Change(Change.Kind.ROLLBACK, component.key(), Supervisor.CAUSE, false);
-        carryOut(planner.draft(change, base, runtimes.holders()), base, Supervisor.CAUSE, Progress.NONE);
+        carryOut(planner.draft(change, base, runtimes.holders()), Supervisor.CAUSE, Progress.NONE);
     }
 
     /// Stops a component for good, and rejects it. Under the lock.
@@ -122,7 +127,7 @@ final class Changes {
         NodeSet base = set.rejecting(component, problem, nowMillis);
         var unload = new Change(Change.Kind.UNLOAD, component.key(), Supervisor.CAUSE, true);
         Draft draft = planner.draft(unload, base, Map.of());
-        set = runner.run(draft.keeping(component.inQuarantine()), base, Progress.NONE);
+        set = runner.run(draft.keeping(component.inQuarantine()), Progress.NONE);
         runtimes.of(component.key()).problem(problem);
         events.tell(Type.QUARANTINED, component.name(), component.version(), Supervisor.CAUSE, problem);
     }

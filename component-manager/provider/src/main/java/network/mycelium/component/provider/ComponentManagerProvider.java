@@ -293,7 +293,8 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 && plan.change().kind() != Change.Kind.UNLOAD;
         Draft draft = current ? shown : changes.draft(plan.change());
         if (!draft.plan().install().equals(plan.install())
-                || !draft.plan().stop().equals(plan.stop())) {
+                || !draft.plan().stop().equals(plan.stop())
+                || !draft.plan().restart().equals(plan.restart())) {
             throw new ComponentException(
                     Kind.STALE, "The indexes, or what runs, changed since this was planned. Plan again.");
         }

@@ -51,22 +51,18 @@ class ChangeRunnerTest {
                 .isEmpty();
     }
 
-    /// A uses a package of B if it is there: not wired when B comes after it, and wired after a restart.
+    /// A uses a package of B if it is there, and B comes after it.
     @Test
-    void what_was_wired_by_a_restart_stays_known_when_its_component_goes() throws Exception {
+    void a_restart_wires_no_optional_import_that_was_not_wired_before() throws Exception {
         bench.publish(
                 TestBundle.component("a", "1.0.0").add("Import-Package", "b;resolution:=optional"),
                 TestBundle.component("b", "1.0.0").header("Export-Package", "b"));
         bench.load("a").load("b");
         reboot();
         bench.change(Kind.UNLOAD, "b");
-        assertThat(bench.active()).containsExactly("a 1.0.0", "b 1.0.0");
-        assertThat(bench.component("a@1.0.0").bundles()).hasSize(2);
-        assertThat(bench.onDisk().bundles().keySet())
-                .containsAll(bench.component("a@1.0.0").bundles());
-        assertThat(bench.onDisk().bundles().values()).extracting(BundleRef::id).contains("b 1.0.0");
+        assertThat(bench.active()).containsExactly("a 1.0.0");
         reboot();
-        assertThat(bench.active()).containsExactly("a 1.0.0", "b 1.0.0");
+        assertThat(bench.active()).containsExactly("a 1.0.0");
     }
 
     @Test

@@ -3,6 +3,9 @@ package network.mycelium.component.provider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.reflect.AccessFlag;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +23,7 @@ import org.osgi.framework.BundleActivator;
 final class TestBundle {
     private final String name;
     private final String version;
+    private final List<String> interfaces = new ArrayList<>();
     private final Manifest manifest = new Manifest();
     private final List<Class<?>> classes = new ArrayList<>();
     private final Map<String, String> files = new TreeMap<>();
@@ -44,6 +48,12 @@ final class TestBundle {
                 .add(
                         "Provide-Capability",
                         "mycelium.component;mycelium.component=\"%s\";version:Version=\"%s\"".formatted(name, version));
+    }
+
+    /// Adds an interface of this name that extends `Supplier`.
+    TestBundle withInterface(String type) {
+        interfaces.add(type);
+        return this;
     }
 
     TestBundle header(String header, String value) {
@@ -102,6 +112,17 @@ final class TestBundle {
                 try (InputStream in = one.getClassLoader().getResourceAsStream(path)) {
                     in.transferTo(out);
                 }
+            }
+            for (String type : interfaces) {
+                var entry = new JarEntry(type.replace('.', '/') + ".class");
+                entry.setTime(0);
+                out.putNextEntry(entry);
+                out.write(ClassFile.of()
+                        .build(
+                                ClassDesc.of(type),
+                                builder -> builder.withFlags(
+                                                AccessFlag.PUBLIC, AccessFlag.INTERFACE, AccessFlag.ABSTRACT)
+                                        .withInterfaceSymbols(ClassDesc.of("java.util.function.Supplier"))));
             }
         }
         return bytes.toByteArray();

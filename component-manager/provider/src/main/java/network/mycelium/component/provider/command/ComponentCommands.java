@@ -82,8 +82,8 @@ public final class ComponentCommands implements CommandGroup {
                                         .flags("--force"),
                                 change("load", "Load a component and keep it across restarts"),
                                 change("unload", "Give a component up; it goes if nobody else needs it"),
-                                change("update", "To the newest version, beside the old one until it is ready"),
-                                change("rollback", "Back to the version before the last update"),
+                                change("update", "Update a component or a library, and rewire its dependents"),
+                                change("rollback", "Restore the bundles from before the last update"),
                                 Command.of("why", "NAME", "Who keeps a component loaded", 1, 1),
                                 Command.of("history", "[NAME] [--limit N]", "What happened, the newest first", 0, 1)
                                         .valued("--limit"),
@@ -103,7 +103,8 @@ public final class ComponentCommands implements CommandGroup {
                                 + "stop and remove:texts, free at once:texts, would restart:texts, warnings:texts}",
                         "plan")
                 .answers(
-                        "{component, version, installed:texts, removed:texts} | {component, version, "
+                        "{component, version, installed:texts, removed:texts, restarted:texts, warnings:texts} | "
+                                + "{component, version, "
                                 + "fetch:texts, fetch bytes:integer, install:texts, keep:texts, stop and remove:texts, "
                                 + "free at once:texts, would restart:texts, warnings:texts}",
                         "load",
@@ -259,6 +260,7 @@ public final class ComponentCommands implements CommandGroup {
         boolean quiet = arguments.has("--json");
         if (!quiet) {
             out.println(sentence(plan));
+            plan.warnings().forEach(warning -> out.println("Warning: " + warning + "."));
         }
         manager.run(
                 plan,
@@ -273,6 +275,8 @@ public final class ComponentCommands implements CommandGroup {
         values.put("version", plan.version());
         values.put("installed", plan.install());
         values.put("removed", plan.stop());
+        values.put("restarted", plan.restart());
+        values.put("warnings", plan.warnings());
         return quiet ? Table.single(values) : done(plan);
     }
 
@@ -284,7 +288,7 @@ public final class ComponentCommands implements CommandGroup {
         parts.add("fetch " + plan.fetch().size() + " (" + plan.fetchBytes() + " bytes)");
         parts.add("install " + plan.install().size());
         parts.add("remove " + plan.stop().size());
-        parts.add("restart none");
+        parts.add("restart " + (plan.restart().isEmpty() ? "none" : String.join(", ", plan.restart())));
         return "Plan for " + plan.component() + ": " + String.join(", ", parts) + ".";
     }
 
@@ -293,7 +297,12 @@ public final class ComponentCommands implements CommandGroup {
         return switch (plan.change().kind()) {
             case LOAD -> what + " is loaded.";
             case UNLOAD -> what + " is unloaded.";
-            case UPDATE -> plan.changesNoBundle() ? what + " is the newest." : what + " runs now.";
+            case UPDATE -> {
+                if (!plan.changesNoBundle()) {
+                    yield what + " runs now.";
+                }
+                yield plan.warnings().isEmpty() ? what + " is the newest." : what + " is unchanged.";
+            }
             case ROLLBACK -> what + " runs again.";
         };
     }

@@ -1,8 +1,6 @@
 package network.mycelium.component.provider.framework;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -14,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -51,6 +50,7 @@ public final class InstalledBundles {
     private final Supplier<Duration> startTimeout;
     private final Supplier<Duration> stopTimeout;
     private final SlowStops slow;
+    private final WiringHook hook;
     private final HaltedComponents halted = new HaltedComponents();
 
     /// @param patience how long a bundle that runs once waits for the one before it, if that still stops
@@ -63,6 +63,11 @@ public final class InstalledBundles {
         this.startTimeout = startTimeout;
         this.stopTimeout = stopTimeout;
         this.slow = new SlowStops(context, patience, bundle -> refresh(List.of(bundle)));
+        this.hook = new WiringHook(context);
+    }
+
+    public WiringHook hook() {
+        return hook;
     }
 
     /// What [#start] refuses to start.
@@ -123,19 +128,13 @@ public final class InstalledBundles {
                 .toList();
     }
 
-    /// The revisions of all bundles, those of the core too, without the given ones and those that still stop.
-    public List<BundleRevision> present(Set<String> without) {
-        List<BundleRevision> present = new ArrayList<>();
-        for (Bundle bundle : context.getBundles()) {
-            BundleRevision revision = bundle.adapt(BundleRevision.class);
-            boolean left = revision != null
-                    && !slow.contains(bundle)
-                    && digest(bundle).filter(without::contains).isEmpty();
-            if (left) {
-                present.add(revision);
-            }
-        }
-        return present;
+    /// The revisions of all bundles, those of the core too, without those that still stop.
+    public List<BundleRevision> present() {
+        return Arrays.stream(context.getBundles())
+                .filter(bundle -> !slow.contains(bundle))
+                .map(bundle -> bundle.adapt(BundleRevision.class))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     public static Map<Resource, Wiring> wirings(Collection<BundleRevision> revisions) {
@@ -171,9 +170,9 @@ public final class InstalledBundles {
         // One with the same content that still stops holds the plain location.
         String free = taken == null ? location : location + "#" + System.nanoTime();
         Bundle bundle;
-        try (var bytes = new Watched(content.open())) {
+        try (var bytes = new WatchedStream(content.open())) {
             bundle = context.installBundle(free, bytes);
-            if (!bytes.ended) {
+            if (!bytes.hasEnded()) {
                 bundle.uninstall();
                 throw new BundleException("the framework did not read " + ref.id() + " to its end");
             }
@@ -185,29 +184,6 @@ public final class InstalledBundles {
             startLevel.setStartLevel(1);
         }
         return bundle;
-    }
-
-    /// Notes whether it was read to its end, where what was read is known to be right. The framework closes it.
-    private static final class Watched extends FilterInputStream {
-        private boolean ended;
-
-        Watched(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read() throws IOException {
-            int next = super.read();
-            ended |= next < 0;
-            return next;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int n = super.read(buffer, offset, length);
-            ended |= n < 0;
-            return n;
-        }
     }
 
     /// Whether bundles cannot be resolved yet, as others of their names still stop.
@@ -366,22 +342,47 @@ public final class InstalledBundles {
         pending.addAll(removed);
         pending.removeIf(b -> b.getState() != Bundle.UNINSTALLED);
         List<Bundle> free = refreshable(pending, wiring());
-        if (free.isEmpty()) {
-            return;
+        if (!free.isEmpty() && !awaitRefresh(free)) {
+            LOG.log(Level.WARNING, "the framework did not let go of {0} in time", free);
         }
+    }
+
+    /// Drops the wires of stopped bundles, so that they can be resolved again.
+    ///
+    /// @return what went wrong, or empty
+    public String rewire(List<Bundle> bundles) {
+        if (bundles.isEmpty()) {
+            return "";
+        }
+        // A refresh would wait for such a bundle while it locks the whole framework.
+        if (stuck().stream().anyMatch(wiring().getDependencyClosure(bundles)::contains)) {
+            return "a bundle that uses them does not stop";
+        }
+        return WholeCall.run("component-rewiring", () -> {
+            boolean done = awaitRefresh(bundles);
+            refresh(List.of());
+            return done ? "" : "the framework did not refresh them within " + seconds(stopTimeout.get());
+        });
+    }
+
+    private boolean awaitRefresh(List<Bundle> bundles) {
         var done = new CountDownLatch(1);
-        wiring().refreshBundles(free, event -> {
+        wiring().refreshBundles(bundles, event -> {
             if (event.getType() == FrameworkEvent.PACKAGES_REFRESHED) {
                 done.countDown();
             }
         });
         try {
-            if (!done.await(stopTimeout.get().toNanos(), TimeUnit.NANOSECONDS)) {
-                LOG.log(Level.WARNING, "the framework did not let go of {0} in time", free);
-            }
+            return done.await(stopTimeout.get().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
+    }
+
+    /// Whether a bundle is active, or waits for its lazy activation.
+    public static boolean isStarted(Bundle bundle) {
+        return bundle.getState() == Bundle.ACTIVE || bundle.getState() == Bundle.STARTING;
     }
 
     public FrameworkWiring wiring() {

@@ -3,152 +3,185 @@ package network.mycelium.component.provider.plan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Dictionary;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import network.mycelium.component.provider.framework.InstalledBundles;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import network.mycelium.component.provider.framework.Wires;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Filter;
-import org.osgi.framework.FrameworkUtil;
-import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.ServiceReference;
-import org.osgi.framework.Version;
-import org.osgi.framework.namespace.IdentityNamespace;
-import org.osgi.framework.wiring.BundleRevision;
-import org.osgi.framework.wiring.BundleWiring;
+import org.osgi.framework.namespace.BundleNamespace;
+import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.resource.Capability;
-import org.osgi.resource.Namespace;
 import org.osgi.resource.Requirement;
 import org.osgi.resource.Resource;
 import org.osgi.resource.Wire;
 
-/// Who needs whom: by wires, of the framework for what is installed and of the resolution for what will be, and
-/// by services, from the requirement on a service to a bundle that declares it. The same rules serve plans and
-/// the running node, so that a plan says what will happen.
+/// Which bundle needs which: by wires, those of the framework or of a resolution, and by services, from a requirement
+/// to a bundle that declares the service in the consumer's class space.
 ///
-/// The core needs no service of a component: it runs without any. A part of it may wait for one, such as a listener,
-/// but whoever uses the core does not keep that component by this.
+/// The core needs no service of a component. A part of it may wait for one, such as a listener, but a bundle that
+/// uses the core does not keep that component by this.
 public final class DependencyGraph {
-    private static final String SERVICE = "osgi.service";
-
-    private final Map<Resource, List<Wire>> planned;
-    private final List<Resource> serviceProviders;
     private final Set<Resource> available;
+    private final Set<Resource> leaving;
+    private final Function<Resource, Collection<Resource>> preferred;
+    /// By the bundle that declares the requirement.
+    private final Map<Resource, List<Wire>> wires = new HashMap<>();
+    private final Map<Resource, Map<Requirement, Resource>> services = new HashMap<>();
 
-    public DependencyGraph(Collection<? extends Resource> available) {
-        this(available, Map.of(), Set.of());
+    public DependencyGraph(
+            Collection<? extends Resource> available, Map<Resource, List<Wire>> planned, Set<Resource> leaving) {
+        this(available, planned, leaving, consumer -> List.of());
     }
 
     /// @param available what is or will be installed
-    /// @param planned wires of those that are not installed yet
-    /// @param leaving those of the available whose services will be gone, though others may be wired to their
-    ///     classes
-    public DependencyGraph(
-            Collection<? extends Resource> available, Map<Resource, List<Wire>> planned, Set<Resource> leaving) {
-        this.available = new HashSet<>(available);
-        this.planned = planned;
-        this.serviceProviders = new ArrayList<>(available.stream()
-                .filter(r -> !r.getCapabilities(SERVICE).isEmpty() && !leaving.contains(r))
-                .toList());
-        // For one bundle that offers it twice, and for those of which nothing is registered yet.
-        this.serviceProviders.sort(
-                Comparator.comparing(DependencyGraph::version).reversed().thenComparing(DependencyGraph::id));
+    /// @param planned wires that take the place of the framework's
+    /// @param leaving bundles that provide a service only where no other bundle can
+    /// @param preferred the service providers that a consumer keeps if it can
+    DependencyGraph(
+            Collection<? extends Resource> available,
+            Map<Resource, List<Wire>> planned,
+            Set<Resource> leaving,
+            Function<Resource, Collection<Resource>> preferred) {
+        this.available = new LinkedHashSet<>(available);
+        this.leaving = leaving;
+        this.preferred = preferred;
+        for (Resource resource : available) {
+            planned.getOrDefault(resource, List.of()).forEach(this::add);
+            for (Wire wire : Wires.of(resource)) {
+                boolean stays = Wires.isDynamic(wire.getRequirement())
+                        ? !leaving.contains(provider(wire))
+                        : !planned.containsKey(wire.getRequirement().getResource());
+                if (stays) {
+                    add(wire);
+                }
+            }
+        }
+    }
+
+    private void add(Wire wire) {
+        if (Wires.isWired(wire.getRequirement())) {
+            wires.computeIfAbsent(wire.getRequirement().getResource(), r -> new ArrayList<>())
+                    .add(wire);
+        }
+    }
+
+    static Resource provider(Wire wire) {
+        return wire.getCapability().getResource();
+    }
+
+    List<Wire> wires(Resource requirer) {
+        return wires.getOrDefault(requirer, List.of());
     }
 
     /// The resource and all that it needs, each after what it needs itself.
     public Set<Resource> closure(Resource root) {
+        return closure(List.of(root), resource -> true);
+    }
+
+    /// @param followed false for bundles at which the search ends; they are not in the result
+    Set<Resource> closure(Collection<? extends Resource> roots, Predicate<Resource> followed) {
         Set<Resource> done = new LinkedHashSet<>();
-        visit(root, new HashSet<>(), done);
+        Set<Resource> seen = new HashSet<>();
+        roots.forEach(root -> visit(root, followed, seen, done));
         return done;
     }
 
     /// Some resources, each after those it needs.
     public List<Resource> inStartOrder(Collection<Resource> resources) {
-        Set<Resource> done = new LinkedHashSet<>();
-        Set<Resource> seen = new HashSet<>();
-        resources.stream().sorted(Comparator.comparing(DependencyGraph::id)).forEach(r -> visit(r, seen, done));
+        Set<Resource> done = closure(sorted(resources), resource -> true);
         done.retainAll(new HashSet<>(resources));
         return List.copyOf(done);
     }
 
-    private void visit(Resource resource, Set<Resource> seen, Set<Resource> done) {
-        if (!seen.add(resource)) {
+    private void visit(Resource resource, Predicate<Resource> followed, Set<Resource> seen, Set<Resource> done) {
+        if (!available.contains(resource) || !followed.test(resource) || !seen.add(resource)) {
             return;
         }
-        for (Resource needed : needs(resource)) {
-            if (available.contains(needed)) {
-                visit(needed, seen, done);
-            }
+        if (!Resources.isCore(resource)) {
+            Set<Resource> needs = new HashSet<>(services(resource).values());
+            wires(resource).forEach(wire -> needs.add(provider(wire)));
+            sorted(needs).forEach(needed -> visit(needed, followed, seen, done));
         }
         done.add(resource);
     }
 
-    private List<Resource> needs(Resource resource) {
-        Set<Resource> needs = new LinkedHashSet<>();
-        List<Wire> wires = planned.get(resource);
-        if (wires != null) {
-            wires.forEach(w -> needs.add(w.getProvider()));
-        } else if (resource instanceof BundleRevision revision && revision.getWiring() != null) {
-            BundleWiring wiring = revision.getWiring();
-            wiring.getRequiredWires(null).forEach(w -> needs.add(w.getProvider()));
-        }
-        for (Requirement requirement : resource.getRequirements(SERVICE)) {
-            boolean optional = Namespace.RESOLUTION_OPTIONAL.equals(
-                    requirement.getDirectives().get(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE));
-            if (!optional && !isCore(resource)) {
-                serviceProvider(resource, requirement, needs);
+    private static List<Resource> sorted(Collection<Resource> resources) {
+        return resources.stream().sorted(Comparator.comparing(Resources::id)).toList();
+    }
+
+    /// The bundle from which another one loads the classes of a package, if that is known.
+    Optional<Resource> source(Resource resource, String name) {
+        Optional<Resource> required = Optional.empty();
+        for (Wire wire : wires(resource)) {
+            Capability capability = wire.getCapability();
+            if (name.equals(capability.getAttributes().get(PackageNamespace.PACKAGE_NAMESPACE))) {
+                return Optional.of(provider(wire));
+            }
+            if (capability.getNamespace().equals(BundleNamespace.BUNDLE_NAMESPACE)
+                    && Resources.exports(provider(wire)).contains(name)) {
+                required = Optional.of(provider(wire));
             }
         }
-        needs.remove(resource);
-        return needs.stream().sorted(Comparator.comparing(DependencyGraph::id)).toList();
+        return required.or(
+                () -> Optional.of(resource).filter(r -> Resources.exports(r).contains(name)));
     }
 
-    static boolean isCore(Resource resource) {
-        return resource instanceof BundleRevision revision
-                && InstalledBundles.digest(revision.getBundle()).isEmpty();
-    }
-
-    private void serviceProvider(Resource consumer, Requirement requirement, Set<Resource> needs) {
-        String filter = requirement.getDirectives().get(Namespace.REQUIREMENT_FILTER_DIRECTIVE);
-        if (filter == null) {
-            return;
-        }
-        List<Resource> providers = serviceProviders.stream()
-                .filter(r -> r.getCapabilities(SERVICE).stream().anyMatch(c -> matches(filter, c)))
-                .toList();
-        if (!providers.isEmpty() && !providers.contains(consumer)) {
-            needs.add(providers.stream()
-                    .max(Comparator.comparing(r -> Offer.of(r, filter)))
-                    .orElseThrow());
-        }
-    }
-
-    /// What a bundle offers for a requirement, the better the greater: by ranking, and of those with the same, what was
-    /// registered first (OSGi Core 5.2.5). What is not registered yet comes after what is.
-    private record Offer(int ranking, long id) implements Comparable<Offer> {
-        static Offer of(Resource resource, String filter) {
-            Offer best = new Offer(0, Long.MAX_VALUE);
-            boolean registered = false;
-            for (ServiceReference<?> reference : registered(resource)) {
-                if (matches(filter, reference.getProperties())) {
-                    var offer = new Offer(
-                            reference.getProperty(Constants.SERVICE_RANKING) instanceof Integer ranking ? ranking : 0,
-                            (long) reference.getProperty(Constants.SERVICE_ID));
-                    best = !registered || offer.compareTo(best) > 0 ? offer : best;
-                    registered = true;
+    /// The provider of each service that a bundle requires and somebody declares.
+    Map<Requirement, Resource> services(Resource consumer) {
+        return services.computeIfAbsent(consumer, c -> {
+            Map<Requirement, Resource> found = new HashMap<>();
+            for (Requirement requirement : consumer.getRequirements(null)) {
+                if (!Wires.isWired(requirement) && !Wires.isOptional(requirement)) {
+                    serviceProvider(consumer, requirement).ifPresent(provider -> found.put(requirement, provider));
                 }
             }
-            return best;
-        }
+            return found;
+        });
+    }
 
-        private static ServiceReference<?>[] registered(Resource resource) {
-            ServiceReference<?>[] all = resource instanceof BundleRevision revision
-                    ? revision.getBundle().getRegisteredServices()
-                    : null;
-            return all == null ? new ServiceReference<?>[0] : all;
+    private Optional<Resource> serviceProvider(Resource consumer, Requirement requirement) {
+        Collection<Resource> kept = preferred.apply(consumer);
+        Filter filter = Resources.filter(requirement);
+        return available.stream()
+                .filter(provider -> provider.getCapabilities(requirement.getNamespace()).stream()
+                        .anyMatch(c -> filter.matches(c.getAttributes()) && sharesClasses(consumer, c)))
+                .max(Comparator.comparing((Resource r) -> r == consumer)
+                        .thenComparing(r -> !leaving.contains(r))
+                        .thenComparing(kept::contains)
+                        .thenComparing(r -> kept.stream().anyMatch(k -> Resources.haveOneName(k, r)))
+                        .thenComparing(r -> Offer.of(r, filter))
+                        .thenComparing(Resources::version)
+                        .thenComparing(Resources::id, Comparator.reverseOrder()));
+    }
+
+    /// Whether the framework shows a service to a consumer (OSGi Core 5.12.1).
+    private boolean sharesClasses(Resource consumer, Capability service) {
+        return Resources.packages(service.getAttributes().get(Constants.OBJECTCLASS))
+                .allMatch(name -> {
+                    Optional<Resource> own = source(consumer, name);
+                    Optional<Resource> other = source(service.getResource(), name);
+                    return own.isEmpty() || other.isEmpty() || own.equals(other);
+                });
+    }
+
+    /// What a bundle offers for a requirement, the better the greater: by ranking, then what was registered first
+    /// (OSGi Core 5.2.5). What is not registered yet comes after what is.
+    private record Offer(int ranking, long id) implements Comparable<Offer> {
+        static Offer of(Resource resource, Filter filter) {
+            return Resources.registered(resource).stream()
+                    .filter(filter::match)
+                    .map(service -> new Offer(
+                            service.getProperty(Constants.SERVICE_RANKING) instanceof Integer ranking ? ranking : 0,
+                            (long) service.getProperty(Constants.SERVICE_ID)))
+                    .max(Comparator.naturalOrder())
+                    .orElse(new Offer(0, Long.MAX_VALUE));
         }
 
         @Override
@@ -158,34 +191,7 @@ public final class DependencyGraph {
         }
     }
 
-    private static boolean matches(String filter, Dictionary<String, ?> properties) {
-        return parse(filter).match(properties);
-    }
-
-    private static boolean matches(String filter, Capability capability) {
-        return parse(filter).matches(capability.getAttributes());
-    }
-
-    private static Filter parse(String filter) {
-        try {
-            return FrameworkUtil.createFilter(filter);
-        } catch (InvalidSyntaxException e) {
-            // The framework refused to install such a bundle, or the index to list it.
-            throw new IllegalStateException("bad filter " + filter, e);
-        }
-    }
-
     public static String id(Resource resource) {
-        Map<String, Object> identity = identity(resource);
-        return identity.get(IdentityNamespace.IDENTITY_NAMESPACE) + " " + version(resource);
-    }
-
-    static Version version(Resource resource) {
-        return identity(resource).get("version") instanceof Version version ? version : Version.emptyVersion;
-    }
-
-    private static Map<String, Object> identity(Resource resource) {
-        List<Capability> all = resource.getCapabilities(IdentityNamespace.IDENTITY_NAMESPACE);
-        return all.isEmpty() ? Map.of() : all.get(0).getAttributes();
+        return Resources.id(resource);
     }
 }

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.mycelium.repository.BundleRef;
 import org.osgi.framework.Version;
 import org.osgi.framework.VersionRange;
@@ -19,11 +22,15 @@ import org.osgi.framework.VersionRange;
 /// @param components by [ComponentRecord#key]
 /// @param bundles what is known of the bundles that components name, by digest
 /// @param rejected root bundles that failed too often here, by digest: only force loads them again
+/// @param links how each running bundle is wired, by digest; a set of format 2 has none
+/// @param earlier what each update replaced, by the digest of the bundle that it brought
 public record NodeSet(
         long generation,
         Map<String, ComponentRecord> components,
         Map<String, BundleRef> bundles,
-        Map<String, Rejected> rejected) {
+        Map<String, Rejected> rejected,
+        Map<String, Set<Link>> links,
+        Map<String, Earlier> earlier) {
     public static final NodeSet EMPTY = new NodeSet(0, Map.of(), Map.of(), Map.of());
 
     /// At the bound the oldest is forgotten.
@@ -35,6 +42,32 @@ public record NodeSet(
         components = Collections.unmodifiableMap(new TreeMap<>(components));
         bundles = Collections.unmodifiableMap(new TreeMap<>(bundles));
         rejected = Collections.unmodifiableMap(new TreeMap<>(rejected));
+        links = Collections.unmodifiableMap(new TreeMap<>(links));
+        earlier = Collections.unmodifiableMap(new TreeMap<>(earlier));
+    }
+
+    /// A set that does not say how its bundles are wired.
+    public NodeSet(
+            long generation,
+            Map<String, ComponentRecord> components,
+            Map<String, BundleRef> bundles,
+            Map<String, Rejected> rejected) {
+        this(generation, components, bundles, rejected, Map.of(), Map.of());
+    }
+
+    /// What a rollback restores.
+    ///
+    /// @param root digest of the version before the update
+    /// @param links all earlier links of the bundles that it consisted of; of other bundles, those that the update
+    ///     changed. A link to [Link#NONE] says that there was none.
+    public record Earlier(String root, Map<String, Set<Link>> links) {
+        /// The bundles that a rollback may have to install.
+        public Set<String> bundles() {
+            Set<String> all = new TreeSet<>(Set.of(root));
+            links.values().forEach(some -> some.forEach(link -> all.add(link.provider())));
+            all.remove(Link.NONE);
+            return all;
+        }
     }
 
     /// A root bundle that failed too often on this node, and how.
@@ -118,20 +151,34 @@ public record NodeSet(
         return all;
     }
 
-    /// The next generation, with the bundles that no component names any more dropped.
+    /// The next generation, without the bundles that neither run nor are kept for a rollback.
     public NodeSet next(Map<String, ComponentRecord> newComponents, Map<String, BundleRef> known) {
-        Map<String, BundleRef> used = new TreeMap<>();
-        for (ComponentRecord c : newComponents.values()) {
-            for (List<String> digests : List.of(c.bundles(), c.previousBundles(), List.of(c.root()))) {
-                for (String digest : digests) {
-                    BundleRef ref = known.get(digest);
-                    if (ref != null) {
-                        used.put(digest, ref);
-                    }
-                }
-            }
-        }
-        return new NodeSet(generation + 1, newComponents, used, rejected);
+        Set<String> named = new HashSet<>();
+        newComponents.values().forEach(c -> named.addAll(c.bundles()));
+        Map<String, Set<Link>> keptLinks = new HashMap<>(links);
+        keptLinks.keySet().retainAll(named);
+        newComponents.values().forEach(c -> named.add(c.root()));
+        Map<String, Earlier> keptEarlier = new HashMap<>(earlier);
+        keptEarlier.keySet().retainAll(named);
+        newComponents.values().forEach(c -> named.addAll(c.previousBundles()));
+        keptEarlier.values().forEach(one -> named.addAll(one.bundles()));
+        Map<String, BundleRef> used = new HashMap<>(known);
+        used.keySet().retainAll(named);
+        return new NodeSet(generation + 1, newComponents, used, rejected, keptLinks, keptEarlier);
+    }
+
+    /// The same set, with other links for some bundles.
+    public NodeSet withLinks(Map<String, Set<Link>> changed) {
+        Map<String, Set<Link>> all = new HashMap<>(links);
+        all.putAll(changed);
+        return new NodeSet(generation, components, bundles, rejected, all, earlier);
+    }
+
+    /// The same set, with what the update to a bundle replaced, or with no way back from it.
+    public NodeSet withEarlier(String sha256, Optional<Earlier> replaced) {
+        Map<String, Earlier> all = new HashMap<>(earlier);
+        all.compute(sha256, (digest, before) -> replaced.orElse(null));
+        return new NodeSet(generation, components, bundles, rejected, links, all);
     }
 
     /// The same set, with the component's root among those that are not loaded again.
@@ -147,14 +194,14 @@ public record NodeSet(
                     .orElseThrow()
                     .sha256());
         }
-        return new NodeSet(generation, components, bundles, all);
+        return new NodeSet(generation, components, bundles, all, links, earlier);
     }
 
     /// The same set, in which the bundle is as good as any other.
     public NodeSet trusting(String sha256) {
         Map<String, Rejected> all = new HashMap<>(rejected);
         all.remove(sha256);
-        return new NodeSet(generation, components, bundles, all);
+        return new NodeSet(generation, components, bundles, all, links, earlier);
     }
 
     /// Name and version of a bundle. A damaged journal may name one without saying more of it.

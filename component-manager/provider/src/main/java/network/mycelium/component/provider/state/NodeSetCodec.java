@@ -8,11 +8,15 @@ import java.io.IOException;
 import java.io.UTFDataFormatException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
+import network.mycelium.component.provider.state.NodeSet.Earlier;
 import network.mycelium.component.provider.state.NodeSet.Rejected;
 import network.mycelium.repository.BundleRef;
 import org.osgi.framework.Version;
@@ -20,7 +24,8 @@ import org.osgi.framework.Version;
 /// Bytes of a [NodeSet]; the format is in docs/formats.md. Reading accepts exactly what writing gives and bounds
 /// every count by what is left to read.
 public final class NodeSetCodec {
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
+    private static final int FORMAT_WITHOUT_LINKS = 2;
 
     private NodeSetCodec() {}
 
@@ -70,6 +75,13 @@ public final class NodeSetCodec {
                 out.writeUTF(r.problem());
                 out.writeLong(r.atMillis());
             }
+            writeLinks(out, set.links());
+            out.writeInt(set.earlier().size());
+            for (var entry : set.earlier().entrySet()) {
+                out.writeUTF(entry.getKey());
+                out.writeUTF(entry.getValue().root());
+                writeLinks(out, entry.getValue().links());
+            }
         } catch (UTFDataFormatException e) {
             throw new IOException("a name, location or licence in the set is longer than 65,535 bytes", e);
         }
@@ -83,10 +95,43 @@ public final class NodeSetCodec {
         }
     }
 
+    /// For each bundle its providers, each with the capabilities that it is used for: a digest is written once.
+    private static void writeLinks(DataOutputStream out, Map<String, Set<Link>> links) throws IOException {
+        out.writeInt(links.size());
+        for (var bundle : new TreeMap<>(links).entrySet()) {
+            Map<String, List<String>> byProvider = new TreeMap<>();
+            bundle.getValue().stream()
+                    .sorted(Comparator.comparing(Link::capability))
+                    .forEach(link -> byProvider
+                            .computeIfAbsent(link.provider(), p -> new ArrayList<>())
+                            .add(link.capability()));
+            out.writeUTF(bundle.getKey());
+            out.writeInt(byProvider.size());
+            for (var provider : byProvider.entrySet()) {
+                out.writeUTF(provider.getKey());
+                writeList(out, provider.getValue());
+            }
+        }
+    }
+
+    private static Map<String, Set<Link>> readLinks(DataInputStream in) throws IOException {
+        Map<String, Set<Link>> all = new TreeMap<>();
+        for (int i = count(in); i > 0; i--) {
+            String bundle = in.readUTF();
+            Set<Link> links = new HashSet<>();
+            for (int j = count(in); j > 0; j--) {
+                String provider = in.readUTF();
+                readList(in).forEach(capability -> links.add(new Link(capability, provider)));
+            }
+            all.put(bundle, Set.copyOf(links));
+        }
+        return all;
+    }
+
     static NodeSet decode(byte[] bytes) throws IOException {
         try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
-            if (format != FORMAT) {
+            if (format != FORMAT && format != FORMAT_WITHOUT_LINKS) {
                 throw new UnknownFormatException(format);
             }
             long generation = in.readLong();
@@ -126,10 +171,15 @@ public final class NodeSetCodec {
                 Version.parseVersion(r.version());
                 rejected.put(r.sha256(), r);
             }
+            Map<String, Set<Link>> links = format == FORMAT ? readLinks(in) : Map.of();
+            Map<String, Earlier> earlier = new TreeMap<>();
+            for (int i = format == FORMAT ? count(in) : 0; i > 0; i--) {
+                earlier.put(in.readUTF(), new Earlier(in.readUTF(), readLinks(in)));
+            }
             if (in.available() > 0) {
                 throw new IOException("bytes after the end");
             }
-            return new NodeSet(generation, components, bundles, rejected);
+            return new NodeSet(generation, components, bundles, rejected, links, earlier);
         } catch (IllegalArgumentException e) {
             throw new IOException("a location is no URI, or a version none: " + e.getMessage(), e);
         }

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
+import network.mycelium.component.provider.state.NodeSet.Earlier;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
@@ -44,7 +46,19 @@ class JournalTest {
                 false,
                 "0.9.0",
                 List.of());
-        return new NodeSet(generation, Map.of(component.key(), component), Map.of(digest, ref), Map.of());
+        return new NodeSet(generation, Map.of(component.key(), component), Map.of(digest, ref), Map.of())
+                .withLinks(Map.of(digest, Set.of(new Link("osgi.wiring.package=a", "1"), new Link(Link.SERVICE, "1"))))
+                .withEarlier(digest, Optional.of(new Earlier("2", Map.of("2", Set.of(new Link("x=y", Link.NONE))))));
+    }
+
+    /// Format 2 ends after the rejected bundles.
+    @Test
+    void a_set_of_format_2_is_read_without_links() throws Exception {
+        var set = new NodeSet(7, set(7).components(), set(7).bundles(), Map.of());
+        byte[] bytes = NodeSetCodec.encode(set);
+        byte[] older = java.util.Arrays.copyOf(bytes, bytes.length - 2 * Integer.BYTES);
+        older[0] = 2;
+        assertThat(NodeSetCodec.decode(older)).isEqualTo(set);
     }
 
     @Test

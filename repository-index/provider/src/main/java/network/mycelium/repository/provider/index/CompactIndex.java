@@ -27,7 +27,7 @@ import org.osgi.framework.Version;
 ///
 /// Made by [CompactIndexWriter], which describes the form. Immutable; safe from any thread.
 public final class CompactIndex {
-    static final long MAGIC = 0x4d59_494e_4458_0001L;
+    static final long MAGIC = 0x4d59_494e_4458_0002L;
     /// Magic and checksum.
     static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 

@@ -66,7 +66,7 @@ public final class CompactIndexWriter {
             for (Capability capability : bundle.getCapabilities(null)) {
                 String namespace = capability.getNamespace();
                 keys.add(new Key(CompactIndex.hash(namespace, ""), number));
-                if (capability.getAttributes().get(namespace) instanceof String value) {
+                for (String value : IndexedResource.names(capability)) {
                     keys.add(new Key(CompactIndex.hash(namespace, value), number));
                 }
             }

@@ -1,7 +1,9 @@
 package network.mycelium.repository.provider.index;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -9,6 +11,7 @@ import network.mycelium.repository.BundleRef;
 import org.apache.felix.utils.resource.CapabilityImpl;
 import org.apache.felix.utils.resource.ResourceImpl;
 import org.osgi.framework.Version;
+import org.osgi.resource.Capability;
 
 /// A bundle of an index, with its capabilities and requirements. Identity is by object: the resolver puts
 /// resources into many hash maps, and the indexes hold each bundle once.
@@ -62,6 +65,22 @@ public final class IndexedResource extends ResourceImpl {
                     .orElse("");
         }
         return Optional.of(component).filter(name -> !name.isEmpty());
+    }
+
+    /// The values of the attribute that is named like the namespace. There can be several: the system bundle has two
+    /// symbolic names.
+    public static List<String> names(Capability capability) {
+        return strings(capability.getAttributes().get(capability.getNamespace()));
+    }
+
+    /// The texts in the value of an attribute.
+    public static List<String> strings(Object value) {
+        return switch (value) {
+            case String one -> List.of(one);
+            case String[] several -> List.of(several);
+            case Collection<?> several -> several.stream().map(String::valueOf).toList();
+            case null, default -> List.of();
+        };
     }
 
     @Override

@@ -72,7 +72,7 @@ public final class IndexCatalog extends CapabilityLookup {
     public List<Capability> named(String namespace, String value) {
         return offering(namespace, value)
                 .flatMap(r -> r.getCapabilities(namespace).stream())
-                .filter(c -> value.equals(c.getAttributes().get(namespace)))
+                .filter(c -> IndexedResource.names(c).contains(value))
                 .toList();
     }
 

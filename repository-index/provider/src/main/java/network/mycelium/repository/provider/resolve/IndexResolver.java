@@ -3,8 +3,8 @@ package network.mycelium.repository.provider.resolve;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,12 +17,12 @@ import network.mycelium.repository.RepositoryIndex.Unresolvable;
 import network.mycelium.repository.provider.index.IndexedResource;
 import org.apache.felix.resolver.Logger;
 import org.apache.felix.resolver.ResolverImpl;
-import org.apache.felix.utils.resource.RequirementImpl;
 import org.apache.felix.utils.resource.ResourceBuilder;
 import org.osgi.framework.BundleException;
+import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
+import org.osgi.framework.namespace.HostNamespace;
 import org.osgi.resource.Capability;
-import org.osgi.resource.Namespace;
 import org.osgi.resource.Requirement;
 import org.osgi.resource.Resource;
 import org.osgi.resource.Wire;
@@ -33,13 +33,11 @@ import org.osgi.service.resolver.ResolveContext;
 
 /// Resolves over a fixed set of indexed bundles, with Felix's resolver (OSGi Core 3, Compendium 136).
 ///
-/// Requirements that are effective at `active`, such as those on services, are no business of the framework; they
-/// are met in rounds afterwards: whoever declares the service joins the roots, until nothing is missing.
+/// The framework ignores requirements on services. Here they count if some bundle declares the service, so that the
+/// resolver's `uses` constraints put provider and consumer into one class space.
 ///
-/// Immutable; safe from any thread.
+/// Immutable; thread-safe.
 public final class IndexResolver {
-    private static final int MAX_ROUNDS = 64;
-
     private final IndexCatalog indexed;
 
     public IndexResolver(IndexCatalog indexed) {
@@ -47,18 +45,14 @@ public final class IndexResolver {
     }
 
     public Resolution resolve(Request request) throws Unresolvable {
-        var context = new Context(request);
-        Set<String> warnings = new LinkedHashSet<>();
-        for (int round = 0; round < MAX_ROUNDS; round++) {
-            Map<Resource, List<Wire>> wires = context.solve();
-            List<Requirement> missing = context.missingServices(wires.keySet(), warnings);
-            if (missing.isEmpty()) {
-                return context.resolution(wires, List.copyOf(warnings));
-            }
-            missing.forEach(context::alsoRequire);
+        var context = new Context(request, Set.of());
+        Map<Resource, List<Wire>> wires = context.solve();
+        if (context.passedOver.stream().anyMatch(wires::containsKey)) {
+            // An optional requirement installs nothing, but may use what is installed anyway.
+            context = new Context(request, wires.keySet());
+            wires = context.solve();
         }
-        throw new Unresolvable("The services required by %s do not settle after %d rounds."
-                .formatted(request.requirements(), MAX_ROUNDS));
+        return context.resolution(wires);
     }
 
     private static final class Root extends org.apache.felix.utils.resource.ResourceImpl {
@@ -81,11 +75,20 @@ public final class IndexResolver {
     private final class Context extends ResolveContext {
         private final Request request;
         private final Root root = new Root();
-        private final int asked;
         private final PresentCapabilities present;
+        private final ServiceUses services;
+        /// Bundles of the indexes that optional requirements may use.
+        private final Set<Resource> chosen;
+        /// Bundles of the indexes that would have met an optional requirement.
+        private final Set<Resource> passedOver = new HashSet<>();
+        private final Map<Requirement, List<Capability>> ranked = new IdentityHashMap<>();
+        /// For each capability, the latest ranking that has it.
+        private final Map<Capability, List<Capability>> rankings = new IdentityHashMap<>();
 
-        Context(Request request) throws Unresolvable {
+        Context(Request request, Set<Resource> chosen) throws Unresolvable {
             this.request = request;
+            this.chosen = chosen;
+            this.services = new ServiceUses(request.wirings());
             try {
                 for (String requirement : request.requirements()) {
                     root.addRequirements(ResourceBuilder.parseRequirement(root, requirement));
@@ -94,13 +97,12 @@ public final class IndexResolver {
                 throw new Unresolvable(
                         "The requirement %s cannot be read: %s.".formatted(request.requirements(), e.getMessage()));
             }
-            this.asked = root.getRequirements(null).size();
             this.present = new PresentCapabilities(request.present(), request.wirings());
         }
 
         Map<Resource, List<Wire>> solve() throws Unresolvable {
             try {
-                return new ResolverImpl(
+                return ServiceUses.declared(new ResolverImpl(
                                 new Logger(Logger.LOG_ERROR) {
                                     @Override
                                     protected void doLog(int level, String message, Throwable throwable) {
@@ -109,7 +111,7 @@ public final class IndexResolver {
                                     }
                                 },
                                 0)
-                        .resolve(this);
+                        .resolve(this));
             } catch (ResolutionException e) {
                 throw new Unresolvable(explain(e));
             }
@@ -130,7 +132,7 @@ public final class IndexResolver {
                 return;
             }
             for (Requirement requirement : resource.getRequirements(null)) {
-                if (!isEffective(requirement) || optional(requirement)) {
+                if (!isEffective(requirement) || Requirements.isOptional(requirement)) {
                     continue;
                 }
                 List<Capability> providers = findProviders(requirement);
@@ -144,7 +146,7 @@ public final class IndexResolver {
                 }
                 for (Capability provider : providers) {
                     collectMissing(
-                            provider.getResource(),
+                            ServiceUses.declared(provider).getResource(),
                             resource == root ? "" : " (needed by " + Requirements.name(resource) + ")",
                             seen,
                             missing);
@@ -165,45 +167,21 @@ public final class IndexResolver {
             return others.isEmpty() ? "nothing offers it" : "only these are offered: " + String.join(", ", others);
         }
 
-        List<Requirement> missingServices(Collection<Resource> resources, Set<String> warnings) {
-            List<Requirement> missing = new ArrayList<>();
-            for (Resource resource : resources) {
-                if (!(resource instanceof IndexedResource)) {
-                    continue;
-                }
-                for (Requirement requirement : resource.getRequirements(null)) {
-                    if (isEffective(requirement) || optional(requirement) || metBy(requirement, resources)) {
-                        continue;
-                    }
-                    if (indexed.matching(requirement).stream().anyMatch(this::allowed)) {
-                        missing.add(requirement);
-                    } else {
-                        warnings.add("%s needs %s; no known bundle declares it"
-                                .formatted(Requirements.name(resource), Requirements.describe(requirement)));
-                    }
-                }
-            }
-            return missing;
+        private List<String> undeclaredServices(Collection<Resource> resources) {
+            return resources.stream()
+                    .flatMap(resource -> resource.getRequirements(null).stream())
+                    .filter(r -> !Requirements.isForResolve(r.getDirectives()) && !Requirements.isOptional(r))
+                    .filter(r -> candidates(r).isEmpty())
+                    .map(r -> "%s needs %s; no known bundle declares it"
+                            .formatted(Requirements.name(r.getResource()), Requirements.describe(r)))
+                    .distinct()
+                    .toList();
         }
 
-        private boolean metBy(Requirement requirement, Collection<Resource> resources) {
-            if (!present.matching(requirement).isEmpty()) {
-                return true;
-            }
-            return indexed.matching(requirement).stream().anyMatch(c -> resources.contains(c.getResource()));
-        }
-
-        void alsoRequire(Requirement requirement) {
-            var directives = new HashMap<>(requirement.getDirectives());
-            directives.remove(Namespace.REQUIREMENT_EFFECTIVE_DIRECTIVE);
-            root.addRequirement(new RequirementImpl(
-                    root, requirement.getNamespace(), directives, new HashMap<>(requirement.getAttributes())));
-        }
-
-        Resolution resolution(Map<Resource, List<Wire>> wires, List<String> warnings) {
+        Resolution resolution(Map<Resource, List<Wire>> wires) {
             List<Resource> roots = new ArrayList<>();
             List<Wire> rootWires = wires.getOrDefault(root, List.of());
-            for (Requirement requirement : root.getRequirements(null).subList(0, asked)) {
+            for (Requirement requirement : root.getRequirements(null)) {
                 rootWires.stream()
                         .filter(w -> w.getRequirement() == requirement)
                         .findFirst()
@@ -216,18 +194,12 @@ public final class IndexResolver {
                     .sorted(Comparator.comparing((IndexedResource r) -> r.ref().symbolicName())
                             .thenComparing(r -> r.ref().version()))
                     .forEach(r -> install.put(r, r.ref()));
-            return new Resolution(List.copyOf(roots), install, wires, warnings);
+            return new Resolution(List.copyOf(roots), install, wires, undeclaredServices(install.keySet()));
         }
 
         private boolean allowed(Capability capability) {
             return !(capability.getResource() instanceof IndexedResource r)
                     || !request.avoid().contains(r.ref().sha256());
-        }
-
-        private static boolean optional(Requirement requirement) {
-            return Namespace.RESOLUTION_OPTIONAL.equals(
-                            requirement.getDirectives().get(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE))
-                    || "dynamic".equals(requirement.getDirectives().get(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE));
         }
 
         @Override
@@ -237,35 +209,73 @@ public final class IndexResolver {
 
         @Override
         public List<Capability> findProviders(Requirement requirement) {
-            List<Capability> providers = present.matching(requirement);
-            // What is only optional brings nothing new onto a node.
-            if (!optional(requirement)) {
-                List<Capability> offered = indexed.matching(requirement);
-                offered.removeIf(c -> !allowed(c));
-                // Highest version of the capability first; the table's order breaks ties, the same way each time.
-                offered.sort(Comparator.comparing(IndexResolver::version).reversed());
-                providers.addAll(offered);
-            }
-            return providers;
+            List<Capability> providers = ranked.computeIfAbsent(ServiceUses.declared(requirement), this::rank);
+            providers.forEach(capability -> rankings.put(capability, providers));
+            return new ArrayList<>(providers);
         }
 
+        private List<Capability> rank(Requirement requirement) {
+            return request.ranking().rank(requirement, candidates(requirement)).stream()
+                    .map(services::shown)
+                    .toList();
+        }
+
+        private List<Capability> candidates(Requirement requirement) {
+            List<Capability> offered = indexed.matching(requirement);
+            offered.removeIf(c -> !allowed(c));
+            if (Requirements.isOptional(requirement)) {
+                offered.stream()
+                        .map(Capability::getResource)
+                        .filter(resource -> resource != requirement.getResource())
+                        .forEach(passedOver::add);
+                offered.removeIf(
+                        c -> c.getResource() != requirement.getResource() && !chosen.contains(c.getResource()));
+            }
+            // Highest version of the capability first; the table's order breaks ties, the same way each time.
+            offered.sort(Comparator.comparing(IndexResolver::version).reversed());
+            List<Capability> candidates = present.matching(requirement);
+            candidates.addAll(offered);
+            return candidates;
+        }
+
+        /// The capability of a fragment keeps its rank when its host takes it over.
         @Override
         public int insertHostedCapability(List<Capability> capabilities, HostedCapability hosted) {
-            capabilities.add(hosted);
-            return capabilities.size() - 1;
+            List<Capability> ranking = rankings.getOrDefault(hosted.getDeclaredCapability(), List.of());
+            int rank = ranking.indexOf(hosted.getDeclaredCapability());
+            int at = 0;
+            while (at < capabilities.size() && ranking.indexOf(declared(capabilities.get(at))) <= rank) {
+                at++;
+            }
+            capabilities.add(at, hosted);
+            return at;
         }
 
         @Override
         public boolean isEffective(Requirement requirement) {
-            return Namespace.EFFECTIVE_RESOLVE.equals(requirement
-                    .getDirectives()
-                    .getOrDefault(Namespace.REQUIREMENT_EFFECTIVE_DIRECTIVE, Namespace.EFFECTIVE_RESOLVE));
+            if (Requirements.isForResolve(requirement.getDirectives())) {
+                return !Requirements.isDynamic(requirement) && !extendsFramework(requirement);
+            }
+            return !Requirements.isOptional(requirement)
+                    && !findProviders(requirement).isEmpty();
+        }
+
+        /// The framework attaches its extensions itself, although their host is resolved (OSGi Core 3.15).
+        private boolean extendsFramework(Requirement requirement) {
+            return requirement.getNamespace().equals(HostNamespace.HOST_NAMESPACE)
+                    && present.matching(ServiceUses.declared(requirement)).stream()
+                            .anyMatch(
+                                    host -> IndexedResource.names(host).contains(Constants.SYSTEM_BUNDLE_SYMBOLICNAME));
         }
 
         @Override
         public Map<Resource, Wiring> getWirings() {
-            return request.wirings();
+            return services.wirings();
         }
+    }
+
+    private static Capability declared(Capability capability) {
+        return capability instanceof HostedCapability hosted ? hosted.getDeclaredCapability() : capability;
     }
 
     private static Version version(Capability capability) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.repository.provider.index.IndexedResource;
 import org.osgi.resource.Capability;
 import org.osgi.resource.Resource;
 import org.osgi.resource.Wiring;
@@ -21,6 +22,10 @@ final class PresentCapabilities extends CapabilityLookup {
                 resource.getCapabilities(null).forEach(this::add);
             } else {
                 wiring.getResourceCapabilities(null).forEach(this::add);
+                // A wiring leaves out what only becomes effective later, such as some declared services.
+                resource.getCapabilities(null).stream()
+                        .filter(c -> !Requirements.isForResolve(c.getDirectives()))
+                        .forEach(this::add);
             }
         }
     }
@@ -28,7 +33,7 @@ final class PresentCapabilities extends CapabilityLookup {
     private void add(Capability capability) {
         String namespace = capability.getNamespace();
         byNamespace.computeIfAbsent(namespace, n -> new ArrayList<>()).add(capability);
-        if (capability.getAttributes().get(namespace) instanceof String value) {
+        for (String value : IndexedResource.names(capability)) {
             byValue.computeIfAbsent(namespace, n -> new HashMap<>())
                     .computeIfAbsent(value, v -> new ArrayList<>())
                     .add(capability);

@@ -1,5 +1,6 @@
 package network.mycelium.repository.provider.resolve;
 
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.repository.provider.index.IndexDocument;
@@ -10,7 +11,7 @@ import org.osgi.resource.Namespace;
 import org.osgi.resource.Requirement;
 import org.osgi.resource.Resource;
 
-/// Requirements in words, for people.
+/// What requirements ask for, also in words.
 final class Requirements {
     private static final Pattern RANGE =
             Pattern.compile("\\((?:bundle-)?version>=([^)]*)\\)(?:\\(!\\((?:bundle-)?version>=([^)]*)\\)\\))?");
@@ -18,6 +19,23 @@ final class Requirements {
     private static final Pattern EXACT = Pattern.compile("\\(version>=([^)]*)\\)\\(version<=([^)]*)\\)");
 
     private Requirements() {}
+
+    /// Whether the framework considers a requirement or capability with these directives when it resolves.
+    static boolean isForResolve(Map<String, String> directives) {
+        return Namespace.EFFECTIVE_RESOLVE.equals(
+                directives.getOrDefault(Namespace.REQUIREMENT_EFFECTIVE_DIRECTIVE, Namespace.EFFECTIVE_RESOLVE));
+    }
+
+    static boolean isOptional(Requirement requirement) {
+        return isDynamic(requirement)
+                || Namespace.RESOLUTION_OPTIONAL.equals(
+                        requirement.getDirectives().get(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE));
+    }
+
+    static boolean isDynamic(Requirement requirement) {
+        return PackageNamespace.RESOLUTION_DYNAMIC.equals(
+                requirement.getDirectives().get(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE));
+    }
 
     /// The value that the filter asks for in the attribute named like the namespace, or empty.
     static String name(Requirement requirement) {
@@ -56,6 +74,7 @@ final class Requirements {
         return switch (namespace) {
             case PackageNamespace.PACKAGE_NAMESPACE -> "package";
             case IdentityNamespace.IDENTITY_NAMESPACE, "osgi.wiring.bundle" -> "bundle";
+            case "osgi.wiring.host" -> "host bundle";
             case IndexDocument.COMPONENT_NAMESPACE -> "component";
             case ExecutionEnvironmentNamespace.EXECUTION_ENVIRONMENT_NAMESPACE -> "Java platform";
             default -> namespace;

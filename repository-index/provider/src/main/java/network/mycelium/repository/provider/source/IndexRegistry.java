@@ -1,6 +1,7 @@
 package network.mycelium.repository.provider.source;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -18,6 +19,7 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.repository.provider.index.BundleInspector;
 import network.mycelium.repository.provider.index.CompactIndex;
 import network.mycelium.repository.provider.resolve.IndexCatalog;
 import network.mycelium.repository.provider.resolve.IndexResolver;
@@ -26,6 +28,7 @@ import network.mycelium.repository.provider.trust.Ed25519;
 import network.mycelium.repository.provider.trust.TrustedSource;
 import network.mycelium.repository.provider.trust.TrustedSources;
 import org.osgi.framework.BundleContext;
+import org.osgi.resource.Resource;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -245,6 +248,13 @@ public final class IndexRegistry implements RepositoryIndex {
     @Override
     public Resolution resolve(Request request) throws Unresolvable {
         return new IndexResolver(catalog()).resolve(request);
+    }
+
+    @Override
+    public Resource describe(BundleRef bundle, InputStream jar) throws RepositoryException {
+        var resource = BundleInspector.resource(bundle.id(), BundleInspector.inspect(bundle.id(), jar));
+        resource.ref(bundle);
+        return resource;
     }
 
     private IndexCatalog catalog() {
