@@ -27,6 +27,7 @@ import network.mycelium.bft.provider.epoch.Part;
 import network.mycelium.bft.provider.fence.QuorumFencing;
 import network.mycelium.bft.provider.replica.EnvelopeSignatures;
 import network.mycelium.bft.provider.request.Requests;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
@@ -82,6 +83,7 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
             @Reference Charters charters,
             @Reference Statements statements,
             @Reference MemberDecisions decisions,
+            @Reference FenceTerm term,
             @Reference Stores stores,
             @Reference StoreAdmin admin)
             throws IOException {
@@ -102,6 +104,7 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
                 judge,
                 lies,
                 new Engine.Admitted(members::mayLookOn, members::mayAsk),
+                term,
                 this::duties);
     }
 

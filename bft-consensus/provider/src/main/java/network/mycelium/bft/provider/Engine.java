@@ -27,6 +27,7 @@ import network.mycelium.bft.provider.epoch.Part;
 import network.mycelium.bft.provider.fence.LapseWatch;
 import network.mycelium.bft.provider.request.RequestExchange;
 import network.mycelium.bft.provider.request.Requests;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -69,6 +70,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
             Judge judge,
             Lies lies,
             Admitted admitted,
+            FenceTerm term,
             Consumer<Part> duties) {
         this.self = Key.of(host.id());
         this.quorum = quorum;
@@ -76,7 +78,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
         this.duties = duties;
         this.requests = new Requests(self, signatures, Engine::micros, this::send);
         this.clerk = new Clerk(self, quorum, judge, requests::submit, Engine::millis);
-        this.lapses = new LapseWatch(requests::submit, System::nanoTime);
+        this.lapses = new LapseWatch(requests::submit, term, System::nanoTime);
         this.keeper = new EpochKeeper(host, quorum, logs, signatures, admitted.mayLookOn(), this);
         this.exchange = new RequestExchange(host, keeper::part, signatures, admitted.mayAsk());
         this.thread = Thread.ofVirtual().name("consensus").unstarted(this::run);

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import network.mycelium.bft.core.ledger.Ledger;
 import network.mycelium.bft.core.ledger.Operation;
 import network.mycelium.bft.core.ledger.Outcome;
-import network.mycelium.bft.provider.fence.LapseWatch;
 import network.mycelium.bft.provider.fence.QuorumFencing;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.FencingAuthority.Grant;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.identity.core.wire.Key;
@@ -47,11 +47,11 @@ class FencesTest {
             public CompletableFuture<Outcome> submit(Operation operation) {
                 return node.engine.submit(operation);
             }
-        });
+        }, () -> FenceTerm.DEFAULT);
     }
 
     private static Grant acquire(QuorumFencing fencing) {
-        Duration term = LapseWatch.TERM.plusSeconds(60);
+        Duration term = FenceTerm.DEFAULT.plusSeconds(60);
         Grant[] got = new Grant[1];
         await().atMost(term).ignoreExceptionsInstanceOf(FencingException.class).until(() -> {
             got[0] = fencing.acquire("job");
@@ -87,7 +87,7 @@ class FencesTest {
             Grant next = acquire(second);
             assertThat(Duration.ofNanos(System.nanoTime() - last))
                     .as("since the last sign of its holder")
-                    .isGreaterThan(LapseWatch.TERM);
+                    .isGreaterThan(FenceTerm.DEFAULT);
             assertThat(next.token()).isGreaterThan(held.token());
             second.release(next);
             assertThat(second.renew(next)).isFalse();

@@ -18,6 +18,7 @@ import network.mycelium.bft.provider.decision.Judge;
 import network.mycelium.bft.provider.decision.Lies;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.replica.EnvelopeSignatures;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.core.document.Document;
@@ -83,6 +84,7 @@ final class TestNodes implements AutoCloseable {
                             judge,
                             lies,
                             new Engine.Admitted(peer -> true, peer -> true),
+                            () -> FenceTerm.DEFAULT,
                             part -> {})
                     .start();
         }

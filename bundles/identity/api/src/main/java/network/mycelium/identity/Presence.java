@@ -13,7 +13,7 @@ public interface Presence {
     /// The longest report.
     int MAX_REPORT = 16 * 1024;
 
-    /// What is believed of a member.
+    /// What is believed of a member. The times are the defaults of the settings `network.mycelium.membership`.
     ///
     /// | state | when | what follows |
     /// |---|---|---|

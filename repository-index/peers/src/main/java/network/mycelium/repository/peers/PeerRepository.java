@@ -307,7 +307,8 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
 
     @Override
     public boolean mayHave(BundleRef bundle) {
-        return bundle.publisher().filter(followed::containsKey).isPresent()
+        // Not `followed`: an index lists its bundles a moment before it counts as followed.
+        return bundle.publisher().flatMap(key -> statements.find(ApprovedIndex.KIND, key)).isPresent()
                 && !host.connections().isEmpty();
     }
 

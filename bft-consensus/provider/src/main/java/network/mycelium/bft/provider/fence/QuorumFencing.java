@@ -13,6 +13,7 @@ import network.mycelium.bft.core.ledger.Operation.Renew;
 import network.mycelium.bft.core.ledger.Outcome;
 import network.mycelium.bft.core.ledger.Outcome.Code;
 import network.mycelium.bft.provider.Consensus;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority;
 import network.mycelium.component.fence.FencingException;
@@ -43,19 +44,21 @@ public final class QuorumFencing implements FencingAuthority {
 
     private final Source consensus;
     private final Key self;
+    private final FenceTerm term;
 
     // Asks this one in turn, so it may come and go.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Fencing fencing;
 
     @Activate
-    public QuorumFencing(@Reference Host host, @Reference Consensus consensus) {
-        this(Key.of(host.id()), consensus);
+    public QuorumFencing(@Reference Host host, @Reference Consensus consensus, @Reference FenceTerm term) {
+        this(Key.of(host.id()), consensus, term);
     }
 
     /// @param self this node's key
-    public QuorumFencing(Key self, Source consensus) {
+    public QuorumFencing(Key self, Source consensus, FenceTerm term) {
         this.self = self;
+        this.term = term;
         this.consensus = consensus;
     }
 
@@ -94,12 +97,12 @@ public final class QuorumFencing implements FencingAuthority {
         long seen = Math.max(epoch(), here == null ? 1 : here.epoch());
         Outcome outcome = ask(new Acquire(name, seen));
         return switch (outcome.code()) {
-            case DONE -> new Grant(name, epoch(), outcome.number(), LapseWatch.TERM);
+            case DONE -> new Grant(name, epoch(), outcome.number(), term.get());
             case QUIET ->
                 throw new FencingException(
                         Kind.HELD,
                         "Fences are given %d s after the validators began: those before must have ended."
-                                .formatted(LapseWatch.TERM.toSeconds()));
+                                .formatted(term.get().toSeconds()));
             case HELD -> throw new FencingException(Kind.HELD, "%s was just given to somebody.".formatted(name));
             default ->
                 throw new FencingException(
@@ -121,6 +124,10 @@ public final class QuorumFencing implements FencingAuthority {
 
     @Override
     public boolean renew(Grant grant) throws FencingException {
+        if (grant.term().compareTo(term.get()) > 0) {
+            // The setting was lowered: the validators would free the fence while its holder still relies on it.
+            return false;
+        }
         return ask(new Renew(grant.name(), grant.number())).code() == Code.DONE;
     }
 

@@ -15,12 +15,13 @@ import network.mycelium.bft.core.ledger.Request;
 import network.mycelium.bft.core.ledger.RequestCodec;
 import network.mycelium.bft.core.simulation.FakeSignatures;
 import network.mycelium.bft.core.vote.Validators;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.identity.core.wire.Key;
 import org.junit.jupiter.api.Test;
 
 class LapseWatchTest {
     private static final Validators FOUR = FakeSignatures.validators(4);
-    private static final long TERM = LapseWatch.TERM.toNanos();
+    private static final long TERM = FenceTerm.DEFAULT.toNanos();
 
     private final List<Operation> said = new ArrayList<>();
     private long nanos;
@@ -30,6 +31,7 @@ class LapseWatchTest {
                 said.add(operation);
                 return new CompletableFuture<Outcome>();
             },
+            () -> FenceTerm.DEFAULT,
             () -> nanos);
     private Ledger ledger = Ledger.empty(FOUR, new FakeSignatures(FakeSignatures.key(0)));
 

@@ -26,6 +26,7 @@ import network.mycelium.identity.QuorumEngine;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
+import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.command.NetworkPlace;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
@@ -51,12 +52,15 @@ import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.metatype.annotations.Designate;
 
 /// Which network this node belongs to, by the folder `state/network`.
-@Component(immediate = true)
+@Component(immediate = true, configurationPid = MembershipConfig.PID)
+@Designate(ocd = MembershipConfig.class)
 public final class IdentityProvider implements NetworkIdentity {
     private static final Logger LOG = System.getLogger(IdentityProvider.class.getName());
 
@@ -91,6 +95,7 @@ public final class IdentityProvider implements NetworkIdentity {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile QuorumEngine engine;
 
+    private volatile Timing timing = Timing.DEFAULT;
     private boolean closed;
     private Runnable registered = () -> {};
 
@@ -126,7 +131,8 @@ public final class IdentityProvider implements NetworkIdentity {
 
     /// Who comes with the services of a member asks for this one, so this one must be there first.
     @Activate
-    void activate() {
+    void activate(MembershipConfig config) {
+        configure(config);
         Thread.ofVirtual().name("identity").start(() -> {
             try {
                 resume();
@@ -134,6 +140,15 @@ public final class IdentityProvider implements NetworkIdentity {
                 LOG.log(Level.ERROR, "this node cannot take its place in its network: " + e.getMessage(), e);
             }
         });
+    }
+
+    /// Timeouts change without a restart. The bounds apply also to values that bypass the settings files.
+    @Modified
+    void configure(MembershipConfig config) {
+        timing = Timing.of(
+                Math.clamp(config.heartbeat_millis(), MembershipConfig.MIN_HEARTBEAT, MembershipConfig.MAX_HEARTBEAT),
+                Math.clamp(config.suspect_heartbeats(), Timing.MIN_HEARTBEATS, MembershipConfig.MAX_HEARTBEATS),
+                1000L * Math.clamp(config.dead_seconds(), MembershipConfig.MIN_DEAD, MembershipConfig.MAX_DEAD));
     }
 
     /// Goes on as the member that this node was.
@@ -163,7 +178,7 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     private void begin() throws IOException {
-        membership = new Membership(folder, host, pubSub, envelopes, sealing, clock, () -> engine);
+        membership = new Membership(folder, host, pubSub, envelopes, sealing, clock, () -> timing, () -> engine);
         membership.start();
         registered = registry.register(new Services(
                 membership.proof(),

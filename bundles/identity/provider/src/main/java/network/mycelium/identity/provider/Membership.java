@@ -31,6 +31,7 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.store.Pin;
 import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.audit.AuditCheck;
 import network.mycelium.identity.provider.audit.AuditHeads;
@@ -119,6 +120,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
             Envelopes envelopes,
             Sealing sealing,
             InstantSource clock,
+            Supplier<Timing> timing,
             Supplier<QuorumEngine> engines)
             throws IOException {
         Document<Genesis> genesis = genesis(folder);
@@ -130,7 +132,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         var signer = new NodeSigner(envelopes);
         var heads = new AuditHeads(audit, envelopes, folder.resolve("audit-heads"));
         this.documents = new NetworkDocuments(genesis, folder, signer, clock, this::clocks);
-        this.presence = new SwimPresence(host, this::keys, envelopes, heads, folder, clock);
+        this.presence = new SwimPresence(host, this::keys, envelopes, heads, folder, clock, timing);
         var own = new OwnDocuments(folder.resolve("own"), clock.millis());
         var memory = new SignerFile(folder.resolve("signer"));
         // What this node said is on its disk, even if a full one had no room for it among the others.

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import network.mycelium.component.director.fence.Choice.Standing;
 import network.mycelium.component.fence.Fence;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority;
 import network.mycelium.component.fence.FencingException;
@@ -59,13 +60,13 @@ public final class NodeFencing implements Fencing, BackupSource {
     private volatile List<FencingAuthority> authorities = List.of();
 
     @Activate
-    public NodeFencing(BundleContext context, @Reference Host host, @Reference NetworkIdentity identity) {
+    public NodeFencing(BundleContext context, @Reference Host host, @Reference NetworkIdentity identity, @Reference FenceTerm term) {
         this.self = host.id();
         this.identity = identity;
         Path state = Path.of(context.getProperty("mycelium.home"), "state");
         this.epochs = new EpochFile(state);
         this.genesis = state.resolve("network/genesis");
-        this.alone = new SelfAuthority(epochs, clock);
+        this.alone = new SelfAuthority(epochs, term, clock);
         this.fences = new HeldFences(this::choice, epochs, clock, calls, new EndFiles(state.resolve("fences.d")));
         this.watch = Thread.ofPlatform()
                 .daemon()

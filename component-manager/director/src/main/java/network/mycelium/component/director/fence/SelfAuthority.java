@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import network.mycelium.component.director.fence.EpochFile.Content;
 import network.mycelium.component.director.fence.EpochFile.Use;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.FencingAuthority;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.component.fence.FencingException.Kind;
@@ -15,10 +16,9 @@ import network.mycelium.component.fence.FencingException.Kind;
 /// is on the disk before the first grant is out. Thread-safe.
 final class SelfAuthority implements FencingAuthority {
     static final String NAME = "self";
-    /// A bundle may take five seconds to stop.
-    static final Duration TERM = Duration.ofSeconds(15);
 
     private final EpochFile file;
+    private final FenceTerm terms;
     private final LongSupplier clock;
     private final long started;
     /// When what was granted ends, by name; guarded by this, as all that follows.
@@ -28,8 +28,9 @@ final class SelfAuthority implements FencingAuthority {
     private long number;
 
     /// @param clock nanoseconds that only grow
-    SelfAuthority(EpochFile file, LongSupplier clock) {
+    SelfAuthority(EpochFile file, FenceTerm terms, LongSupplier clock) {
         this.file = file;
+        this.terms = terms;
         this.clock = clock;
         this.started = clock.getAsLong();
     }
@@ -48,12 +49,13 @@ final class SelfAuthority implements FencingAuthority {
     @Override
     public synchronized Grant acquire(String name) throws FencingException {
         long now = clock.getAsLong();
+        Duration term = terms.get();
         ends.values().removeIf(end -> end - now <= 0);
         refuseUntil(ends.getOrDefault(name, now), now, "it was held here a moment ago");
         try {
             Content content = file.read();
             if (content.use() == Use.HELD && content.epoch() != epoch) {
-                refuseUntil(started + TERM.toNanos(), now, "this node died while it held fences");
+                refuseUntil(started + term.toNanos(), now, "this node died while it held fences");
             }
             if (epoch == 0 || content.epoch() > epoch) {
                 begin(content.epoch() + 1);
@@ -64,8 +66,8 @@ final class SelfAuthority implements FencingAuthority {
             throw new FencingException(
                     Kind.UNAVAILABLE, "This node cannot give itself a fence: " + e.getMessage() + ".", e);
         }
-        ends.put(name, now + TERM.toNanos());
-        return new Grant(name, epoch, ++number, TERM);
+        ends.put(name, now + term.toNanos());
+        return new Grant(name, epoch, ++number, term);
     }
 
     private void begin(long next) throws IOException {
@@ -90,7 +92,7 @@ final class SelfAuthority implements FencingAuthority {
         if (grant.epoch() != epoch || end == null || end - now <= 0) {
             return false;
         }
-        ends.put(grant.name(), now + TERM.toNanos());
+        ends.put(grant.name(), now + grant.term().toNanos());
         return true;
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.component.fence.Fence;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.FencingAuthority;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.component.fence.FencingException.Kind;
@@ -201,7 +202,7 @@ class HeldFencesTest {
 
     @Test
     void an_authority_begins_a_later_epoch_than_those_that_a_node_gave_itself() throws Exception {
-        choice = new Choice(Optional.of(new SelfAuthority(epochs, () -> now)), "");
+        choice = new Choice(Optional.of(new SelfAuthority(epochs, () -> FenceTerm.DEFAULT, () -> now)), "");
         Fence own = fences.acquire("x");
         assertThat(own.token() >> 40).isEqualTo(1);
         own.close();
@@ -306,7 +307,7 @@ class HeldFencesTest {
 
     @Test
     void a_node_that_is_alone_no_more_loses_what_it_gave_itself_at_once() throws Exception {
-        var self = new SelfAuthority(new EpochFile(home), () -> now);
+        var self = new SelfAuthority(new EpochFile(home), () -> FenceTerm.DEFAULT, () -> now);
         choice = new Choice(Optional.of(self), "");
         Fence fence = fences.acquire("x");
         live(60);

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import network.mycelium.component.director.fence.EpochFile.Content;
 import network.mycelium.component.director.fence.EpochFile.Use;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.FencingAuthority.Grant;
 import network.mycelium.component.fence.FencingException;
 import org.junit.jupiter.api.Test;
@@ -20,9 +22,10 @@ class SelfAuthorityTest {
     Path home;
 
     private long now;
+    private Duration term = FenceTerm.DEFAULT;
 
     private SelfAuthority start() {
-        return new SelfAuthority(new EpochFile(home), () -> now);
+        return new SelfAuthority(new EpochFile(home), () -> term, () -> now);
     }
 
     private void pass(int seconds) {
@@ -86,7 +89,7 @@ class SelfAuthorityTest {
     @Test
     void after_another_authority_it_begins_a_later_epoch() throws Exception {
         var file = new EpochFile(home);
-        var self = new SelfAuthority(file, () -> now);
+        var self = new SelfAuthority(file, () -> term, () -> now);
         Grant first = self.acquire("a");
         self.release(first);
         file.write(new Content(77, Use.FREE));
@@ -145,5 +148,18 @@ class SelfAuthorityTest {
         Files.delete(home.resolve("fences"));
         Files.delete(home.resolve("fences.copy"));
         assertThat(start().acquire("a").epoch()).isEqualTo(1);
+    }
+
+    @Test
+    void a_lease_keeps_the_term_it_was_granted_with_when_the_setting_is_lowered() throws Exception {
+        var self = new SelfAuthority(new EpochFile(home), () -> term, () -> now);
+        var first = self.acquire("job");
+        term = Duration.ofSeconds(6);
+        assertThat(self.renew(first)).isTrue();
+
+        now += FenceTerm.DEFAULT.toNanos() - 1;
+        assertThatThrownBy(() -> self.acquire("job")).hasMessageContaining("it was held here a moment ago");
+        now += 1;
+        assertThat(self.acquire("job").term()).isEqualTo(term);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority;
 import network.mycelium.component.fence.FencingException;
@@ -41,9 +42,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// - Fences outlive this object by a term: a new version of the component goes on with them.
 @Component
 public final class PrimaryFencing implements FencingAuthority {
-    /// As long as that of a node that grants itself: a bundle may take five seconds to stop.
-    static final Duration TERM = Duration.ofSeconds(15);
-
     private static final String HELD = FenceKeys.HELD;
     private static final Range QUIET = Range.of(FenceKeys.QUIET);
     private static final Range EPOCH = Range.of(FenceKeys.EPOCH);
@@ -52,7 +50,7 @@ public final class PrimaryFencing implements FencingAuthority {
     private final Coordination store;
     private final String self;
     private final LongSupplier group;
-    private final Duration term;
+    private final FenceTerm terms;
     /// Of the fences that this node holds, by their names.
     private final Map<String, HeldKey> held = new ConcurrentHashMap<>();
     private volatile long epoch = 1;
@@ -62,17 +60,17 @@ public final class PrimaryFencing implements FencingAuthority {
     volatile Fencing fencing;
 
     @Activate
-    public PrimaryFencing(@Reference Host host, @Reference Coordination store, @Reference PrimarySpore spore) {
-        this(store, host.id().toString(), spore::epoch, TERM);
+    public PrimaryFencing(@Reference Host host, @Reference Coordination store, @Reference PrimarySpore spore, @Reference FenceTerm terms) {
+        this(store, host.id().toString(), spore::epoch, terms);
     }
 
     /// @param self this node's peer id
     /// @param group epoch of the group that keeps the store
-    PrimaryFencing(Coordination store, String self, LongSupplier group, Duration term) {
+    PrimaryFencing(Coordination store, String self, LongSupplier group, FenceTerm terms) {
         this.store = store;
         this.self = self;
         this.group = group;
-        this.term = term;
+        this.terms = terms;
     }
 
     @Override
@@ -112,6 +110,7 @@ public final class PrimaryFencing implements FencingAuthority {
             if (!holder.isEmpty()) {
                 throw heldBy(name, holder.getFirst());
             }
+            Duration term = terms.get();
             Session session = store.open(term);
             try {
                 Outcome outcome = session.commit(Transaction.when(
@@ -123,8 +122,9 @@ public final class PrimaryFencing implements FencingAuthority {
                 if (!outcome.held()) {
                     throw refused(name, outcome);
                 }
-                hold(name, session, outcome.revision());
-                return new Grant(name, begun.epoch(), outcome.revision(), term);
+                var grant = new Grant(name, begun.epoch(), outcome.revision(), term);
+                hold(grant, session);
+                return grant;
             } catch (CoordinationException | FencingException e) {
                 session.close();
                 throw e;
@@ -134,8 +134,8 @@ public final class PrimaryFencing implements FencingAuthority {
         }
     }
 
-    private void hold(String name, Session session, long number) {
-        HeldKey before = held.put(name, HeldKey.of(session, name, number, term));
+    private void hold(Grant grant, Session session) {
+        HeldKey before = held.put(grant.name(), HeldKey.of(session, grant.name(), grant.number(), grant.term()));
         if (before != null) {
             before.close();
         }
@@ -149,7 +149,7 @@ public final class PrimaryFencing implements FencingAuthority {
         return new FencingException(
                 Kind.HELD,
                 "Fences are given %d s after the primary spore began: those before must have ended."
-                        .formatted(term.toSeconds()));
+                        .formatted(terms.get().toSeconds()));
     }
 
     private static FencingException heldBy(String name, KeyValue holder) {
@@ -175,6 +175,7 @@ public final class PrimaryFencing implements FencingAuthority {
     }
 
     private void begin(Begun before, long next) throws CoordinationException {
+        Duration term = terms.get();
         Session quiet = store.open(term);
         // Where nobody knows whether it began, the quiet time is kept all the same.
         boolean begins = true;
@@ -186,7 +187,7 @@ public final class PrimaryFencing implements FencingAuthority {
                     .held();
         } finally {
             if (begins) {
-                closeAfterTerm(quiet);
+                closeAfter(term, quiet);
             } else {
                 quiet.close();
             }
@@ -197,7 +198,7 @@ public final class PrimaryFencing implements FencingAuthority {
     }
 
     /// If this node dies meanwhile, the session ends by itself, and no earlier.
-    private void closeAfterTerm(Session quiet) {
+    private static void closeAfter(Duration term, Session quiet) {
         Thread.ofVirtual().name("fences begin").start(() -> {
             try {
                 Thread.sleep(term);
@@ -245,7 +246,7 @@ public final class PrimaryFencing implements FencingAuthority {
         if (!isOf(grant, key)) {
             return false;
         }
-        Session session = store.open(term);
+        Session session = store.open(grant.term());
         boolean resumed = false;
         try {
             resumed = session.commit(Transaction.when(
@@ -260,7 +261,7 @@ public final class PrimaryFencing implements FencingAuthority {
             }
         }
         if (resumed) {
-            hold(grant.name(), session, grant.number());
+            hold(grant, session);
         }
         return resumed;
     }

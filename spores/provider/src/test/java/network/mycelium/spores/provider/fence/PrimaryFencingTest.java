@@ -53,7 +53,7 @@ class PrimaryFencingTest {
     }
 
     private PrimaryFencing node(String name) {
-        return new PrimaryFencing(store, name, () -> groupEpoch, TERM);
+        return new PrimaryFencing(store, name, () -> groupEpoch, () -> TERM);
     }
 
     private static Grant await(PrimaryFencing node, String name) {
@@ -156,7 +156,7 @@ class PrimaryFencingTest {
     void without_a_group_nobody_has_a_fence_and_none_is_said_to_be_lost() throws Exception {
         Grant grant = await(one, "a");
         group.kill(1);
-        var alone = new PrimaryFencing(store.within(Duration.ofMillis(100)), "one", () -> 1, TERM);
+        var alone = new PrimaryFencing(store.within(Duration.ofMillis(100)), "one", () -> 1, () -> TERM);
         assertThatThrownBy(() -> alone.acquire("b"))
                 .isInstanceOfSatisfying(
                         FencingException.class, e -> assertThat(e.kind()).isEqualTo(FencingException.Kind.UNAVAILABLE));

@@ -26,7 +26,7 @@ final class Neighbours {
     private static final int VOUCHED = 3;
 
     private final long self;
-    private final Timing timing;
+    private Timing timing;
     private final Members members;
     private final Suspicions suspicions;
     private final Output output;
@@ -41,6 +41,10 @@ final class Neighbours {
         this.members = members;
         this.suspicions = suspicions;
         this.output = output;
+    }
+
+    void retime(Timing changed) {
+        timing = changed;
     }
 
     /// @return null if there is none

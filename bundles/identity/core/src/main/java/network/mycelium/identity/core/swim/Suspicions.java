@@ -19,7 +19,7 @@ final class Suspicions {
     private static final int MAX_OTHERS = 2 * WATCHERS_EACH_SIDE;
 
     private final long self;
-    private final Timing timing;
+    private Timing timing;
     private final Members members;
     private final Signatures signatures;
     private final Map<Long, Case> cases = new HashMap<>();
@@ -30,6 +30,10 @@ final class Suspicions {
         this.timing = timing;
         this.members = members;
         this.signatures = signatures;
+    }
+
+    void retime(Timing changed) {
+        timing = changed;
     }
 
     boolean isDead(long place) {

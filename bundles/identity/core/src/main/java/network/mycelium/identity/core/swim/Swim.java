@@ -21,7 +21,7 @@ public final class Swim {
     private static final long LOOK = 400;
 
     private final long self;
-    private final Timing timing;
+    private Timing timing;
     private final Output output;
     private final Members members = new Members();
     private final Suspicions suspicions;
@@ -55,6 +55,13 @@ public final class Swim {
     /// @throws IllegalArgumentException if it is longer than [#MAX_REPORT]
     public void report(byte[] changed, long now) {
         own.change(changed, now);
+    }
+
+    /// Uses other timeouts from now on, also for members that are already suspected.
+    public void retime(Timing changed) {
+        timing = changed;
+        suspicions.retime(changed);
+        neighbours.retime(changed);
     }
 
     /// Words of a member up to this one are no news: it said them before this node started.

@@ -1,6 +1,7 @@
 package network.mycelium.identity.core.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -75,6 +76,27 @@ class SwimTest {
             assertThat(node.count()).containsExactly(Map.entry(MemberState.ALIVE, 30L));
             assertThat(node.swim.wanted()).hasSizeBetween(13, 13);
         }
+    }
+
+    @Test
+    void changed_timeouts_apply_to_members_that_already_run() {
+        SwimNetwork network = friends(5);
+        network.nodes.forEach(node -> node.swim.retime(Timing.of(2000, 5, 2000)));
+        Node frozen = network.nodes.get(2);
+        pass(30);
+        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+
+        frozen.pause(60_000);
+        pass(7);
+        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+        pass(7);
+        assertThat(worst(network, frozen)).isEqualTo(MemberState.DEAD);
+    }
+
+    @Test
+    void the_default_timing_is_the_documented_one_and_too_few_heartbeats_are_refused() {
+        assertThat(Timing.DEFAULT).isEqualTo(new Timing(100, 1000, 3000, 5000, 10_000, 12_000, 36_000));
+        assertThatIllegalArgumentException().isThrownBy(() -> Timing.of(1000, 2, 12_000));
     }
 
     @Test

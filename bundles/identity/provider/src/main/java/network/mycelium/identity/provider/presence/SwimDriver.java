@@ -40,6 +40,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     private final SwimStreams streams;
     private final LastWords lastWords;
     private final Supplier<byte[]> telling;
+    private final Supplier<Timing> timing;
     private final Runnable listener;
     /// Guarded by itself, as is what was told last.
     private final Swim swim;
@@ -60,19 +61,21 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             AuditHeads heads,
             Path folder,
             InstantSource clock,
+            Supplier<Timing> timing,
             Supplier<byte[]> telling,
             Runnable listener)
             throws IOException {
         this.host = host;
         this.heads = heads;
         this.roster = roster;
+        this.timing = timing;
         this.telling = telling;
         this.listener = listener;
         this.told = telling.get();
         this.lastWords = new LastWords(folder);
         this.streams = new SwimStreams(peer -> roster.isMember(Place.of(peer)), heads, clock, this);
         this.swim = new Swim(
-                Place.of(host.id()), lastWords.nextRun(clock.millis()), told, Timing.DEFAULT, roster, this, now());
+                Place.of(host.id()), lastWords.nextRun(clock.millis()), told, timing.get(), roster, this, now());
         lastWords.all().forEach((peer, version) -> swim.remember(Place.of(peer), version));
         this.thread = Thread.ofVirtual().name("presence").unstarted(this::run);
     }
@@ -167,12 +170,13 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
                 // Out of memory: what filled it may go, and this node would be silent for ever.
                 LOG.log(Level.WARNING, "something went wrong while it was looked who lives; it goes on", e);
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Timing.DEFAULT.tick()));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(timing.get().tick()));
         }
     }
 
     private void step(long nanos) {
         synchronized (swim) {
+            swim.retime(timing.get());
             swim.tick(now());
         }
         if (nanos - nextLook >= 0) {

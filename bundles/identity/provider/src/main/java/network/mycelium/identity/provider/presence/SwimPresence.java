@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.swim.MemberState;
 import network.mycelium.identity.core.swim.Swim;
+import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Place;
 import network.mycelium.identity.provider.audit.AuditHeads;
@@ -40,17 +41,19 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     /// @param members who belongs to the network now, by the keys that they have now
     /// @param folder where it is kept who was dead
+    /// @param timing the timeouts in effect; they may change
     public SwimPresence(
             Host host,
             Supplier<Collection<PeerId>> members,
             Envelopes envelopes,
             AuditHeads heads,
             Path folder,
-            InstantSource clock)
+            InstantSource clock,
+            Supplier<Timing> timing)
             throws IOException {
         this.host = host;
         this.roster = new Roster(envelopes, members);
-        this.driver = new SwimDriver(host, roster, heads, folder, clock, this::telling, this::tell);
+        this.driver = new SwimDriver(host, roster, heads, folder, clock, timing, this::telling, this::tell);
     }
 
     public void start() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.identity.provider.presence.SwimPresence;
 import network.mycelium.libp2p.Connection;
@@ -64,7 +65,7 @@ class MemberConnectionsTest {
             default -> throw new UnsupportedOperationException(method);
         });
         var asked = new AtomicInteger();
-        var presence = new SwimPresence(host, List::of, Keys.envelopes(1), null, folder, Instant::now);
+        var presence = new SwimPresence(host, List::of, Keys.envelopes(1), null, folder, Instant::now, () -> Timing.DEFAULT);
         try (var connections = new MemberConnections(
                 host,
                 () -> {
