@@ -48,7 +48,7 @@ public final class DashboardBench {
     private record Page(HttpClient client, String root, String token) {
         static Page of(HttpClient client, NodeProcess node) throws IOException {
             String made =
-                    node.patiently("http", "token", "new", "bench", "--json").out();
+                    node.send("http", "token", "new", "bench", "--json").ok().out();
             String port = Files.readString(node.home.resolve("run/http-port"));
             return new Page(client, "http://127.0.0.1:" + port, new JSONObject(made).getString("token"));
         }
@@ -94,8 +94,8 @@ public final class DashboardBench {
             List<Double> before = new ArrayList<>();
             for (NodeProcess node : all) {
                 before.add(residentMegabytes(node.pid()));
-                node.patiently("node", "config", "network.mycelium.http", "port=0");
-                node.patiently("component", "load", "dashboard");
+                node.send("node", "config", "network.mycelium.http", "port=0").ok();
+                node.send("component", "load", "dashboard").ok();
             }
             before.forEach(without::ours);
             pass(SETTLED);

@@ -38,7 +38,6 @@ final class Attacked implements AutoCloseable {
     Attacked(Path home) throws Exception {
         node = NodeProcess.start(home);
         await().atMost(PATIENCE)
-                .ignoreExceptions()
                 .until(() -> !TestNetwork.address(node).isEmpty());
         follower = Thread.startVirtualThread(() -> {
             try {
@@ -69,9 +68,18 @@ final class Attacked implements AutoCloseable {
 
     /// Of how many peers the node's mesh consists.
     int mesh() throws IOException {
+        return ofTopic("mesh");
+    }
+
+    /// How many messages the node has checked and found invalid.
+    int rejected() throws IOException {
+        return ofTopic("rejected");
+    }
+
+    private int ofTopic(String column) throws IOException {
         return TestNetwork.rows(node, "p2p", "topics").stream()
                 .filter(row -> row.getString("topic").equals(TOPIC))
-                .mapToInt(row -> row.getInt("mesh"))
+                .mapToInt(row -> row.getInt(column))
                 .sum();
     }
 
@@ -185,13 +193,6 @@ final class Attacked implements AutoCloseable {
             }
         }
         assertThat(node.output()).doesNotContain("OutOfMemoryError");
-    }
-
-    /// Processor time of the node so far.
-    Duration cpu() {
-        return ProcessHandle.of(node.pid())
-                .flatMap(p -> p.info().totalCpuDuration())
-                .orElseThrow();
     }
 
     @Override

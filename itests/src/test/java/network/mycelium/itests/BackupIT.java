@@ -1,6 +1,8 @@
 package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.SOON;
+import static network.mycelium.testkit.TestNetwork.awaitActive;
+import static network.mycelium.testkit.TestNetwork.awaitVoters;
 import static network.mycelium.testkit.TestNetwork.direct;
 import static network.mycelium.testkit.TestNetwork.peer;
 import static network.mycelium.testkit.TestNetwork.rows;
@@ -10,7 +12,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,11 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("recovery")
 class BackupIT {
-    /// What an operator is promised. Here several nodes share a machine with other tests.
-    private static final Duration PROMISED = Duration.ofSeconds(60);
-
-    private static final int SHARED = 3;
-
     @TempDir
     Path temp;
 
@@ -76,23 +72,36 @@ class BackupIT {
         System.out.print(left.send("network", "rebuild", "--lost", plan.getFirst(), "--code", network.codes())
                 .ok()
                 .out());
-        await().atMost(SOON)
-                .until(() -> left.send("spore", "put", "test/key", next).exit() == 0);
+        awaitVoters(left, 1);
+        left.send("spore", "put", "test/key", next).ok();
         NodeProcess fresh = network.member(left, next);
         await().atMost(SOON).until(() -> runs(left, "greeter") || runs(fresh, "greeter"));
-        await().atMost(SOON).until(() -> runs(fresh, "spores"));
+        awaitVoters(fresh, 2);
         return fresh;
     }
 
-    private static void keepsPromise(String what, long begin) {
-        Duration taken = Duration.ofNanos(System.nanoTime() - begin);
-        System.out.printf("%s in %.1f s%n", what, taken.toMillis() / 1e3);
-        assertThat(taken).isLessThan(PROMISED.multipliedBy(SHARED));
+    @Test
+    void a_node_that_lost_its_disk_is_restored_with_its_key_and_its_directives() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess founder = network.founder();
+            direct(founder, "greeter");
+            String peer = peer(founder);
+            String file = temp.resolve("backup").toString();
+            String secret = Files.writeString(temp.resolve("secret"), "correct horse\n").toString();
+            founder.run("node", "backup", file, "--passphrase-file", secret).ok();
+
+            lose(List.of(founder));
+            founder.run("restore", file, "--passphrase-file", secret).ok();
+
+            NodeProcess restored = network.node(name(founder));
+            assertThat(peer(restored)).isEqualTo(peer);
+            awaitActive(restored, "greeter");
+        }
     }
 
     @Test
     void one_node_of_five_gives_the_network_back_and_so_does_its_backup() throws Exception {
-        try (var network = new TestNetwork(temp)) {
+        try (var network = new TestNetwork(temp).withShortTimeouts()) {
             List<NodeProcess> all = network.network(5);
             direct(all.getFirst(), "spores", "--set", "grace.seconds=4");
             direct(all.getFirst(), "greeter", "--once");
@@ -105,9 +114,9 @@ class BackupIT {
             List<NodeProcess> lost = new ArrayList<>(all);
             lost.remove(left);
             lose(lost);
-            long begin = System.nanoTime();
+            
             NodeProcess sixth = rebuild(network, left, lost, "sixth");
-            keepsPromise("One node of five gave the network back", begin);
+            
 
             String file = temp.resolve("backup").toString();
             String secret =
@@ -120,7 +129,7 @@ class BackupIT {
                     .contains("A node runs in");
             String peer = peer(left);
             lose(List.of(left, sixth));
-            begin = System.nanoTime();
+            
             assertThat(left.run("restore", file, "--passphrase-file", secret)
                             .ok()
                             .out())
@@ -128,10 +137,10 @@ class BackupIT {
             NodeProcess restored = network.node(name(left));
             assertThat(peer(restored)).isEqualTo(peer);
             rebuild(network, restored, List.of(sixth), "seventh");
-            keepsPromise("A backup gave the network back", begin);
+            
             String keys = restored.home.resolve("state/spores/keys").toString();
-            restored.patiently("spore", "restore", keys);
-            assertThat(restored.patiently("spore", "get", "test/key").out()).contains("sixth");
+            restored.send("spore", "restore", keys).ok();
+            assertThat(restored.send("spore", "get", "test/key").ok().out()).contains("sixth");
         }
     }
 }

@@ -114,7 +114,7 @@ class CapabilityLifeIT {
         assertThat(answer.ok().out()).isEqualToIgnoringNewLines("tuner heard: why?");
         assertThat(answer.err()).contains("tuner 1.0.0 is loaded");
         assertThat(node.run("tuner", "answer", "why?", "--yes").ok().err()).isEmpty();
-        node.patiently("component", "unload", "tuner");
+        node.send("component", "unload", "tuner").ok();
         await().atMost(SOON).untilAsserted(() -> assertThat(versions(node)).isEmpty());
     }
 
@@ -132,7 +132,7 @@ class CapabilityLifeIT {
         });
 
         asked.send("node", "config", "network.mycelium.http", "port=0").ok();
-        asked.patiently("component", "load", "http");
+        asked.send("component", "load", "http").ok();
         String token = new JSONObject(asked.send("http", "token", "new", "test", "--access", "read-only", "--json")
                         .ok()
                         .out())

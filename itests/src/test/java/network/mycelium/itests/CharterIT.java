@@ -102,10 +102,7 @@ class CharterIT {
         List<String> codes = Files.readAllLines(Path.of(network.codes()));
         Path one = Files.writeString(temp.resolve("one"), codes.getFirst());
         assertThat(recover(anew, genesis, member, one).exit()).isNotZero();
-        // The member may stand still for longer than it is waited for.
-        await().atMost(SOON)
-                .untilAsserted(() ->
-                        recover(anew, genesis, member, Path.of(network.codes())).ok());
+        recover(anew, genesis, member, Path.of(network.codes())).ok();
         await().atMost(SOON).until(() -> loaded(anew, "greeter"));
         anew.send("network", "charter", "remove", lost, "--keep", "all", "--code", one.toString())
                 .ok();

@@ -132,7 +132,7 @@ class ConnectionFaultsIT {
             assertThatThrownBy(() -> serve(unwanted)).isInstanceOf(IOException.class);
 
             unload("gate");
-            await().atMost(SOON).ignoreExceptions().untilAsserted(() -> serve(unwanted));
+            await().atMost(SOON).untilAsserted(() -> serve(unwanted));
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
@@ -53,13 +54,14 @@ class ConsensusIT {
     /// The validators' people say yes to what is voted on about something.
     private static void vote(String key, List<NodeProcess> validators) throws Exception {
         for (NodeProcess node : validators) {
-            await().atMost(SOON).until(() -> {
-                List<JSONObject> open = rows(node, "bft", "votes");
-                open.removeIf(row -> !row.getString("key").equals(key));
-                return node.send("bft", "vote", "yes", open.getFirst().getString("id"))
-                                .exit()
-                        == 0;
-            });
+            JSONObject open = await().atMost(SOON)
+                    .until(
+                            () -> rows(node, "bft", "votes").stream()
+                                    .filter(row -> row.getString("key").equals(key))
+                                    .findFirst(),
+                            Optional::isPresent)
+                    .orElseThrow();
+            node.send("bft", "vote", "yes", open.getString("id")).ok();
         }
     }
 
@@ -88,8 +90,9 @@ class ConsensusIT {
         direct(founder, "bft", "--roles", "sclerotium,hypha");
         for (NodeProcess node : validators.subList(1, 3)) {
             await().atMost(SOON)
-                    .until(() ->
-                            node.send("network", "approve", "directive", "bft").exit() == 0);
+                    .untilAsserted(() -> assertThat(rows(node, "network", "proposals"))
+                            .anyMatch(row -> row.getString("key").equals("bft")));
+            node.send("network", "approve", "directive", "bft").ok();
         }
         long begun = System.nanoTime();
         awaitVotes(validators);

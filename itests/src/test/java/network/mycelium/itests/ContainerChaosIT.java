@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.Seeds;
+import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import network.mycelium.testkit.hosts.Requests;
 import network.mycelium.testkit.hosts.Requests.Outcome;
@@ -31,7 +32,10 @@ class ContainerChaosIT {
     private static final int MINUTES = Seeds.rounds("chaos.minutes", 1);
     private static final int NODES = MINUTES > 1 ? 10 : 5;
     private static final int SERVICES = 5;
-    private static final long AWAY = TimeUnit.SECONDS.toNanos(15);
+    private static final int KILLS = 3 * MINUTES;
+    /// Until the node counts as dead, and its replicas and its vote have moved.
+    private static final long AWAY = TimeUnit.SECONDS.toNanos(10);
+
     private static final long BETWEEN = TimeUnit.SECONDS.toNanos(10);
 
     @TempDir
@@ -40,7 +44,7 @@ class ContainerChaosIT {
     @Test
     void five_services_live_and_nothing_acknowledged_is_lost() throws Exception {
         var random = new Random(Seeds.seed("ContainerChaosIT"));
-        try (var network = new ContainerNetwork(temp, NODES)) {
+        try (var network = new ContainerNetwork(temp, NODES, new TestNetwork(temp).withShortTimeouts())) {
             NodeProcess founder = network.nodes.getFirst();
             direct(founder, "spores", "--set", "grace.seconds=4");
             network.push("nginx");
@@ -72,9 +76,8 @@ class ContainerChaosIT {
     ///
     /// @return how many writes were acknowledged
     private static int disturb(ContainerNetwork network, Random random) throws Exception {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
         int acknowledged = 0;
-        while (System.nanoTime() < end) {
+        for (int kill = 0; kill < KILLS; kill++) {
             // The first is where the visitors are.
             int victim = 1 + random.nextInt(NODES - 1);
             network.nodes.get(victim).kill();
@@ -92,7 +95,7 @@ class ContainerChaosIT {
         int next = first;
         while (System.nanoTime() < end) {
             int number = next++;
-            await().atMost(SOON).ignoreExceptions().until(() -> put(network, number));
+            await().atMost(SOON).until(() -> put(network, number));
         }
         return next;
     }

@@ -145,7 +145,7 @@ class ContainerSecretsIT {
         Path key = temp.resolve("key");
         network.host(0).run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString());
         Files.copy(Path.of(key + ".pub"), node.home.resolve("config/authorized_keys"));
-        node.patiently("component", "load", "ssh");
+        node.send("component", "load", "ssh").ok();
         await().atMost(SOON).until(() -> Files.exists(node.home.resolve("run/ssh-port")));
         assertThat(ssh(key, "app", "cat /etc/hostname; echo $((6 * 7))"))
                 .contains("app-")

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,17 +47,9 @@ class ContainerVolumesIT {
         // The dead one is asked, too.
         direct(founder, "ipfs", "--set", "network.mycelium.ipfs/patience.seconds=10");
         for (NodeProcess node : network.nodes) {
-            awaitDone(node, "ipfs", "stat");
+            TestNetwork.awaitActive(node, "ipfs");
         }
-        awaitDone(founder, "spore", "put", "ready", "yes");
-    }
-
-    /// Waits until a component is there that was just directed.
-    private static void awaitDone(NodeProcess node, String... command) {
-        await().atMost(LONGEST).untilAsserted(() -> {
-            NodeProcess.Answer answer = node.send(command);
-            assertThat(answer.exit()).as(answer.out() + answer.err()).isZero();
-        });
+        network.awaitVoters(NODES);
     }
 
     @AfterAll

@@ -117,7 +117,6 @@ class ContainersIT {
                             "outward=" + (port == ContainerNetwork.REGISTRY))
                     .ok();
             await().atMost(SOON)
-                    .ignoreExceptions()
                     .until(() -> network.host(0).call(() -> {
                         try (var there = new Socket(InetAddress.getLoopbackAddress(), port)) {
                             return there.isConnected();
@@ -355,12 +354,11 @@ class ContainersIT {
         }
         System.out.printf("%d deployments in %.0f s%n", cycles, (System.nanoTime() - begun) / 1e9);
         // The director lets go a moment later.
+        NodeProcess founder = network.nodes.getFirst();
         await().atMost(SOON)
-                .until(() -> network.nodes
-                                .getFirst()
-                                .send("component", "unload", "containers")
-                                .exit()
-                        == 0);
+                .untilAsserted(() -> assertThat(rows(founder, "component", "why", "containers"))
+                        .noneMatch(row -> row.getString("reason").equals("lease")));
+        founder.send("component", "unload", "containers").ok();
         for (int i = 0; i < 3; i++) {
             NodeProcess node = network.nodes.get(i);
             int host = i;

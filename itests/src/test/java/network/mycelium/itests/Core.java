@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.jar.JarFile;
@@ -166,7 +167,7 @@ final class Core implements AutoCloseable {
         return manager().components().stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException(name + " is not loaded"));
+                .orElseThrow(() -> new NoSuchElementException(name + " is not loaded"));
     }
 
     /// Makes a repository with a new key and trusts it.

@@ -3,7 +3,6 @@ package network.mycelium.itests;
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,8 +100,7 @@ class CoreTrustIT {
             // While it is on trial.
             node.kill();
         }
-        // A trial takes ten seconds, and the machine may have stood still for as long.
-        assumeTrue(current(home).equals("7.0.0"), "the core was confirmed before its node was killed");
+        assertThat(current(home)).as("the confirmed core, when the node was killed during a trial").isEqualTo("7.0.0");
         try (var node = NodeProcess.launch(dist, home).awaitReady()) {
             await().atMost(SOON)
                     .until(() -> current(home).equals("8.0.0") && core(node).equals("8.0.0"));

@@ -92,7 +92,7 @@ class CoreUpdateIT {
             Path part = again.home.resolve("cores/7.0.0/core/00-core/version");
             Files.writeString(part, "changed\n");
             NodeProcess mended = network.node("node1");
-            await().ignoreExceptions()
+            await()
                     .atMost(SOON.multipliedBy(2))
                     .until(() -> core(mended).equals("7.0.0"));
             assertThat(Files.readString(part)).isEqualTo("7.0.0\n");
@@ -106,7 +106,7 @@ class CoreUpdateIT {
             await().atMost(SOON.multipliedBy(3))
                     .until(() -> Files.exists(founder.home.resolve("state/core-rejected"))
                             || Files.exists(mended.home.resolve("state/core-rejected")));
-            await().ignoreExceptions().atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
+            await().atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
                 String status = founder.send("network", "status", "--json").ok().out();
                 assertThat(status).contains("did not come up");
             });

@@ -72,8 +72,7 @@ class DamagedHomeIT {
             node.send("repo", "add", repository, "--unsigned").ok();
             node.send("component", "load", "a").ok();
             node.send("component", "load", "b").ok();
-            await().atMost(SOON)
-                    .until(() -> node.send("network", "init", "test").exit() == 0);
+            node.send("network", "init", "test").ok();
             node.send("network", "direct", "a").ok();
             node.send("node", "config", "network.mycelium.component", "linger.millis=50000")
                     .ok();

@@ -2,6 +2,7 @@ package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static network.mycelium.testkit.TestNetwork.address;
+import static network.mycelium.testkit.TestNetwork.awaitOffered;
 import static network.mycelium.testkit.TestNetwork.awaitVersion;
 import static network.mycelium.testkit.TestNetwork.direct;
 import static network.mycelium.testkit.TestNetwork.peer;
@@ -241,8 +242,8 @@ class DirectedNetworkIT {
                 .until(() -> rows(all.get(1), "network", "directives").stream()
                         .anyMatch(row -> row.getString("on").equals("demand")));
         assertThat(running(all)).isZero();
-        // Its index may come a moment after the directive.
-        all.get(1).patiently("component", "load", "weather");
+        awaitOffered(all.get(1), "weather");
+        all.get(1).send("component", "load", "weather").ok();
         awaitVersion(List.of(all.get(1)), "1.0.0");
 
         network.publish(all.get(0), "2.0.0");

@@ -2,6 +2,7 @@ package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -22,6 +23,7 @@ import network.mycelium.testkit.LiveFiles;
 import network.mycelium.testkit.NodeControl;
 import network.mycelium.testkit.NodeLogs;
 import network.mycelium.testkit.NodeProcess;
+import org.awaitility.core.ThrowingRunnable;
 import org.json.JSONObject;
 
 /// The nodes of somebody who follows a page: its commands are run by a shell as they stand there, with `mycelium` of
@@ -68,15 +70,20 @@ final class DocumentedNodes implements AutoCloseable {
         return name.isEmpty() ? home.resolve(".mycelium/node") : scratch.resolve(name);
     }
 
-    /// Runs commands that no page shows. Each is given until it succeeds.
+    /// Runs commands that no page shows, each once. One that pipes into `grep` is a condition, and is awaited.
     void prepare(List<String> commands) {
         for (String command : commands) {
-            await().pollDelay(Duration.ZERO).atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
+            ThrowingRunnable step = () -> {
                 List<String> output = new ArrayList<>();
                 assertThat(run(command, nodeOf(""), output))
                         .as("%s: %s", command, output)
                         .isZero();
-            });
+            };
+            if (command.contains("| grep ")) {
+                await().pollDelay(Duration.ZERO).atMost(SOON).untilAsserted(step);
+            } else {
+                assertThatCode(step::run).doesNotThrowAnyException();
+            }
         }
     }
 

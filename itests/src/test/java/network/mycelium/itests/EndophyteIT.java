@@ -88,7 +88,6 @@ class EndophyteIT {
         Client(int host) throws IOException {
             // The machine's address is led there a moment after the component is loaded.
             this.socket = await().atMost(SOON)
-                    .ignoreExceptions()
                     .until(
                             () -> network.host(host).call(() -> {
                                 var fresh = new Socket();
@@ -145,7 +144,6 @@ class EndophyteIT {
         await("a copy")
                 .atMost(COPIED)
                 .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptions()
                 .untilAsserted(() -> {
                     holder.set(network.holders(NAME).getFirst());
                     assertThat(rows(network.nodes.get(holder.get()), "ram", "status"))
@@ -164,8 +162,20 @@ class EndophyteIT {
     }
 
     private static Client clientAt(int node) throws IOException {
-        network.nodes.get(node).patiently("component", "load", "containers");
+        network.nodes.get(node).send("component", "load", "containers").ok();
         return new Client(node);
+    }
+
+    @Test
+    void a_connection_goes_on_at_the_standby_when_the_node_of_its_machine_is_killed() throws Exception {
+        Place place = awaitPlace();
+        try (Client client = clientAt(place.other())) {
+            client.count(ROW);
+            network.nodes.get(place.holder()).kill();
+            client.countAfter("its node was killed");
+        }
+        network.bootAgain(place.holder());
+        assertThat(awaitPlace().holder()).isEqualTo(place.backup());
     }
 
     @Test
@@ -247,7 +257,7 @@ class EndophyteIT {
     void a_machine_that_hangs_without_a_copy_starts_anew() throws Exception {
         assumeTrue(ALL_FAULTS, SOAK);
         Place place = awaitPlace();
-        network.nodes.get(place.other()).patiently("component", "load", "containers");
+        network.nodes.get(place.other()).send("component", "load", "containers").ok();
         List<ProcessHandle> both = qemus();
         signalQemu(place.holder(), "-STOP");
         signalQemu(place.backup(), "-KILL");
@@ -274,7 +284,7 @@ class EndophyteIT {
             holder.send("ram", "pause", guest).ok();
             await().atMost(SOON).until(() -> rows(backup, "ram", "copies").isEmpty());
             client.count(ROW);
-            holder.patiently("ram", "resume", guest);
+            holder.send("ram", "resume", guest).ok();
             assertThat(awaitPlace()).isEqualTo(place);
             holder.send("ram", "migrate", guest).ok();
             await().atMost(SOON).until(() -> network.holders(NAME).equals(List.of(place.backup())));

@@ -136,9 +136,8 @@ class FaultIT {
             });
             URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
             core.service(RepositoryIndex.class).add(url, Optional.of(repository.publisher));
-            // This server, too, may stand still for longer than it is waited for.
-            await().untilAsserted(() -> assertThat(core.load("a").component()).isEqualTo("a"));
-            assertThat(core.status("a").state()).isEqualTo(State.ACTIVE);
+            assertThat(core.load("a").component()).isEqualTo("a");
+                assertThat(core.status("a").state()).isEqualTo(State.ACTIVE);
             assertThatThrownBy(() -> core.load("b"))
                     .hasMessageContaining("f.b 1.0.0")
                     .hasMessageContaining("imed out");

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.bench.libp2p.PeerProcess;
 import org.junit.jupiter.api.Assumptions;
 
-/// Foreign peers of `itests/peers`, installed when first needed; where their tool chain is missing, the test that
-/// wants one is skipped and says why.
+/// Foreign peers of `itests/peers`, installed when first needed. A test is skipped if the peer is opt-in or its
+/// toolchain is missing. It fails if the toolchain cannot build or install the peer.
 final class ForeignPeers {
     private static final long INSTALL_MINUTES = 15;
 
@@ -83,10 +83,8 @@ final class ForeignPeers {
                 goMissing = Optional.of("go-libp2p is tested with -Ppeers alone");
             } else if (!runs(output, Path.of("."), "go", "version")) {
                 goMissing = Optional.of("no Go on this machine: go-libp2p is not tested");
-            } else if (!runs(output, checkout().resolve("itests/peers/go"), "go", "build", "-o", "peer", ".")) {
-                goMissing = Optional.of(
-                        "the go-libp2p peer could not be built, which is not tested: " + Files.readString(output));
             } else {
+                build(checkout().resolve("itests/peers/go"), "go", "build", "-o", "peer", ".");
                 goMissing = Optional.empty();
             }
         }
@@ -110,20 +108,17 @@ final class ForeignPeers {
         if (!runs(output, Path.of("."), "cargo", "--version")) {
             return Optional.of("no Rust on this machine: rust-libp2p is not tested");
         }
-        return runs(output, checkout().resolve("itests/peers/rust"), "cargo", "build", "--release", "--locked")
-                ? Optional.empty()
-                : Optional.of(
-                        "the rust-libp2p peer could not be built, which is not tested: " + Files.readString(output));
+        build(checkout().resolve("itests/peers/rust"), "cargo", "build", "--release", "--locked");
+        return Optional.empty();
     }
 
     /// Kubo's program.
     static synchronized Path kubo() throws IOException, InterruptedException {
         Assumptions.assumeTrue(Boolean.getBoolean("peers"), "Kubo is tested with -Ppeers alone");
-        Path output = log("kubo");
-        boolean isThere = runs(output, checkout(), "scripts/kubo", "itests/target/peers/kubo");
-        List<String> said = Files.readAllLines(output);
-        Assumptions.assumeTrue(isThere, "there is no Kubo, which is not tested: " + said);
-        return Path.of(said.getLast());
+        Assumptions.assumeTrue(
+                runs(log("kubo"), Path.of("."), "sh", "-c", "command -v ipfs || command -v micromamba || command -v go"),
+                "Kubo is not installed, nor micromamba or Go to install it");
+        return Path.of(build(checkout(), "scripts/kubo", "itests/target/peers/kubo").getLast());
     }
 
     /// A folder in which Python finds schemathesis.
@@ -131,21 +126,8 @@ final class ForeignPeers {
         Assumptions.assumeTrue(Boolean.getBoolean("peers"), "schemathesis runs with -Ppeers alone");
         Path folder = checkout().resolve("itests/target/peers/schemathesis");
         if (!Files.exists(folder)) {
-            Path output = log("pip");
-            Assumptions.assumeTrue(
-                    runs(
-                            output,
-                            checkout().resolve("itests/peers/schemathesis"),
-                            "python3",
-                            "-m",
-                            "pip",
-                            "install",
-                            "--quiet",
-                            "--target",
-                            folder.toString(),
-                            "-r",
-                            "requirements.txt"),
-                    "pip could not install schemathesis, which is not run: " + Files.readString(output));
+            Assumptions.assumeTrue(runs(log("pip"), Path.of("."), "python3", "-m", "pip", "--version"), "pip is not installed");
+            build(checkout().resolve("itests/peers/schemathesis"), "python3", "-m", "pip", "install", "--quiet", "--target", folder.toString(), "-r", "requirements.txt");
         }
         return folder;
     }
@@ -174,9 +156,18 @@ final class ForeignPeers {
         Assumptions.assumeTrue(
                 runs(output, Path.of("."), "npm", "--version"),
                 "no npm on this machine: the peer " + peer + " is not tested");
-        Assumptions.assumeTrue(
-                runs(output, folder, "npm", "ci"),
-                "npm could not install the peer %s, which is not tested: %s".formatted(peer, Files.readString(output)));
+        build(folder, "npm", "ci");
+    }
+
+    /// @return what the command printed
+    /// @throws IllegalStateException if it fails
+    private static List<String> build(Path folder, String... command) throws IOException, InterruptedException {
+        Path output = log("build");
+        if (!runs(output, folder, command)) {
+            throw new IllegalStateException(
+                    "`%s` failed in %s: %s".formatted(String.join(" ", command), folder, Files.readString(output)));
+        }
+        return Files.readAllLines(output);
     }
 
     private static boolean runs(Path output, Path folder, String... command) throws InterruptedException {

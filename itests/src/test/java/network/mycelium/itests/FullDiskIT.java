@@ -127,7 +127,7 @@ class FullDiskIT {
                         .write(temp.resolve("jars"));
                 node.use(jar, temp.resolve("repository"));
             }
-            node.patiently("component", "load", "a");
+            node.send("component", "load", "a").ok();
             node.send("node", "config", PID, "linger.millis=1234").ok();
             roles.add("role0");
             node.send("network", "role", "role0", "a").ok();
@@ -174,7 +174,7 @@ class FullDiskIT {
             assertKeeps(node, roles);
             Files.delete(filler);
             awaitRuns(node, "a");
-            node.patiently("component", "load", "b");
+            node.send("component", "load", "b").ok();
             node.send("node", "config", PID, "linger.millis=4321").ok();
             node.send("network", "role", "later", "b").ok();
             awaitRuns(node, "a", "b");

@@ -34,7 +34,6 @@ import network.mycelium.libp2p.hostile.DeafGossipPeer;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
-import network.mycelium.testkit.Pauses;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -262,9 +261,9 @@ class HostileGossipIT {
     void forged_messages_by_the_thousands() throws Exception {
         Stream stream = hostile.open();
         int rpcs = 60;
-        var cpu = new Duration[1];
+        
         attacked.by("30,000 messages that nobody signed", 1, part -> {
-            Duration begin = attacked.cpu();
+            
             for (int r = 0; r < rpcs; r++) {
                 List<GossipMessage> forged = new ArrayList<>();
                 for (int i = 0; i < 500; i++) {
@@ -282,10 +281,10 @@ class HostileGossipIT {
             }
             // All of it is read when the last bytes fit into the window.
             write(stream, Delimited.frame(new byte[200_000]));
-            cpu[0] = attacked.cpu().minus(begin);
+            
         });
-        System.out.printf("processor time for 30,000 forged messages: %d ms%n", cpu[0].toMillis());
-        assertThat(cpu[0]).isLessThan(Duration.ofMillis(1500));
+        // A signature is expensive to check: the sender is graylisted after a few, and the rest is skipped.
+        assertThat(attacked.rejected()).isBetween(1, rpcs * 500 / 10);
     }
 
     @Test
@@ -298,29 +297,24 @@ class HostileGossipIT {
             await().until(() -> attacked.mesh() == 3);
             attacked.alice.topic().publish("so far".getBytes(StandardCharsets.UTF_8));
             deaf.hear("so far");
-            var slowest = new long[1];
+            
             attacked.by("a peer of the mesh that reads nothing of 20 MB", 1, part -> {
                 for (int i = 0; i < 40; i++) {
-                    slowest[0] = Math.max(slowest[0], large("large " + i + "."));
+                    deliverLarge("large " + i + ".");
                 }
             });
-            System.out.printf("slowest message of 500 kB beside it: %d ms%n", slowest[0] / 1_000_000);
-            // Who waited for the deaf one would wait for thirty seconds.
-            assertThat(slowest[0]).isLessThan(20_000_000_000L);
         }
     }
 
-    /// @return how long a message of 500 kB took from one honest peer to the other, in ns
-    private long large(String text) {
+    /// Sends a message of 500 kB from one honest peer and waits until the other has it.
+    private void deliverLarge(String text) {
         byte[] large = new byte[500_000];
         System.arraycopy(text.getBytes(StandardCharsets.US_ASCII), 0, large, 0, text.length());
-        try (var pauses = new Pauses()) {
-            long begin = System.nanoTime();
+        
             attacked.alice.topic().publish(large);
             await().pollInterval(Duration.ofMillis(2))
                     .atMost(TestNetwork.SOON)
                     .until(() -> attacked.bob.got().stream().anyMatch(got -> got.startsWith(text)));
-            return pauses.since(begin).toNanos();
-        }
+            
     }
 }

@@ -131,7 +131,6 @@ class HostileInsiderIT {
         Envelopes stolen = HostileMember.stolen(temp.resolve("member/state/node.key"));
         member.send("network", "rotate-key").ok();
         await().atMost(SOON)
-                .ignoreExceptions()
                 .until(() -> !peer(member).equals(id.toString())
                         && member.send("network", "members").exit() == 0);
         String next = peer(member);

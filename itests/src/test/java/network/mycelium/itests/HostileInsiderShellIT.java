@@ -184,13 +184,14 @@ class HostileInsiderShellIT {
         await("they end with their caller")
                 .atMost(SOON)
                 .until(() -> founder.send("p2p", "topics").ok().out().lines().noneMatch(l -> l.startsWith("x ")));
-        standard.patiently("network", "on", "founder", "help");
+        
         await("that they ended is on record")
                 .atMost(SOON)
                 .until(() -> founder.send("network", "audit", "--json")
                         .ok()
                         .out()
                         .contains("cancelled: its caller went away"));
+        standard.send("network", "on", "founder", "help").ok();
     }
 
     @Test
@@ -247,9 +248,9 @@ class HostileInsiderShellIT {
 
     @Test
     void what_is_on_record_is_what_was_done_and_by_whom() throws Exception {
-        operator.patiently("network", "on", "founder", "component", "load", "greeter");
+        operator.send("network", "on", "founder", "component", "load", "greeter").ok();
         operator.send("network", "on", "founder", "component", "lode", "greeter");
-        founder.patiently("component", "unload", "greeter");
+        founder.send("component", "unload", "greeter").ok();
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(
                                 founder.send("network", "audit", "--json").ok().out())

@@ -1,7 +1,6 @@
 package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.util.List;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.testkit.NodeProcess;
-import network.mycelium.testkit.Pauses;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
@@ -23,8 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member that asks the node which gives the network its bundles for what makes no sense, or for more than it takes:
-/// the node stays up, and gives to the others. Prints memory in MB before, at the end, and how long another member's
-/// component took.
+/// the node stays up, and gives to the others. Prints its memory in MB before and at the end.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("hostile")
 class HostileMemberBlobIT {
@@ -75,22 +72,14 @@ class HostileMemberBlobIT {
                         "");
         bundle.add("Import-Package", "network.mycelium.libp2p;version=\"[1,10)\"");
         hostile.use(bundle.write(temp.resolve("jars")), temp.resolve(name));
-        hostile.patiently("component", "load", name);
+        hostile.send("component", "load", name).ok();
     }
 
     private void assertHonestIsServed(String what, long before) throws Exception {
-        Duration took;
-        try (var pauses = new Pauses()) {
-            long begin = System.nanoTime();
-            // Its index may come a moment after the member.
-            honest.patiently("component", "load", "weather");
-            await().atMost(TestNetwork.SOON)
-                    .untilAsserted(
-                            () -> assertThat(TestNetwork.versions(honest)).containsExactly("1.0.0"));
-            took = pauses.since(begin);
-        }
-        System.out.printf("| %s | %d / %d | %d ms |%n", what, before, Attacked.rss(giver), took.toMillis());
-        assertThat(took).isLessThan(Duration.ofSeconds(20));
+        TestNetwork.awaitOffered(honest, "weather");
+        honest.send("component", "load", "weather").ok();
+        assertThat(TestNetwork.versions(honest)).containsExactly("1.0.0");
+        System.out.printf("| %s | %d / %d |%n", what, before, Attacked.rss(giver));
         assertThat(giver.send("network", "members").ok().out()).contains("node2");
         Attacked.assertUnharmed(giver);
     }

@@ -224,7 +224,6 @@ class HostilePeerIT {
                 peer.close();
             }
             await().atMost(SOON)
-                    .ignoreExceptions()
                     .until(() -> late.connect(victim.address).isOpen());
         } finally {
             for (HostilePeer peer : peers) {

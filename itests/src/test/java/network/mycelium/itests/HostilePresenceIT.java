@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("hostile")
 class HostilePresenceIT {
     private static final int FLOOD = 5000;
+    private static final int DEAD_SECONDS = 3;
     /// What docs/security.md promises: so many words of a member are passed on at once, and so many each second.
     private static final int AT_ONCE = 20;
 
@@ -49,7 +50,7 @@ class HostilePresenceIT {
 
     @BeforeEach
     void make() throws Exception {
-        network = new TestNetwork(temp);
+        network = new TestNetwork(temp).set("network.mycelium.membership", "dead.seconds = " + DEAD_SECONDS);
         List<NodeProcess> all = network.network(2);
         founder = all.getFirst();
         honest = all.getLast();
@@ -101,7 +102,7 @@ class HostilePresenceIT {
             return !isAlive(mortal);
         });
         // All the way from being missed to being dead.
-        Timing timing = Timing.DEFAULT;
+        Timing timing = Timing.of(Timing.DEFAULT.beat(), Timing.MIN_HEARTBEATS, DEAD_SECONDS * 1000L);
         Duration dying = Duration.ofMillis(timing.alone() + timing.latest());
         await().during(dying).atMost(SOON).pollInterval(Duration.ofMillis(500)).until(() -> {
             presence.tell(word);

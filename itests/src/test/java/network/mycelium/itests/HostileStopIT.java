@@ -33,7 +33,7 @@ class HostileStopIT {
             NodeProcess victim = all.getFirst();
             NodeProcess hostile = all.getLast();
             hostile.use(attack(TestNetwork.peer(victim)).write(temp.resolve("jars")), temp.resolve("repository"));
-            hostile.patiently("component", "load", "attack");
+            hostile.send("component", "load", "attack").ok();
 
             victim.send("node", "stop").ok();
 

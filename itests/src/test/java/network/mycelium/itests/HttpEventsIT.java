@@ -45,7 +45,7 @@ class HttpEventsIT {
         try (var network = new TestNetwork(temp);
                 var client = HttpClient.newHttpClient()) {
             NodeProcess node = network.founder();
-            node.patiently("component", "load", "http");
+            node.send("component", "load", "http").ok();
             String token = new JSONObject(node.send("http", "token", "new", "reader", "--json")
                             .ok()
                             .out())

@@ -3,6 +3,7 @@ package network.mycelium.itests;
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +42,7 @@ class HttpIT {
         Files.createDirectories(home.resolve("config"));
         Files.writeString(home.resolve("config/network.mycelium.http.conf"), "port = 0\n");
         node = NodeProcess.start(home);
-        node.patiently("component", "load", "http");
+        node.send("component", "load", "http").ok();
         await().atMost(SOON).until(() -> Files.exists(home.resolve("run/http-port")));
         reader = token("reader", "read-only");
         operator = token("operator", "full");
@@ -173,9 +174,7 @@ class HttpIT {
 
     @Test
     void metrics_of_all_bundles_are_there_as_prometheus_reads_them() throws Exception {
-        // A bundle that does not tell its metrics within a second is left out.
-        var answer = await().atMost(SOON)
-                .until(() -> get("/metrics", reader), told -> !told.body().contains("mycelium_metrics_missing"));
+        var answer = metrics();
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         assertThat(Exposition.problems(answer.body())).isEmpty();
         assertThat(answer.body())
@@ -188,15 +187,18 @@ class HttpIT {
                         "# TYPE mycelium_store_bytes gauge");
         assertThat(Exposition.problems("# HELP a A.\n# TYPE a counter\na 1\na 1\nb{c=\"d} 2\n"))
                 .hasSize(3);
-        promtool(answer.body());
+        }
+
+    /// A bundle that does not report its metrics within a second is left out.
+    private static HttpResponse<String> metrics() {
+        return await().atMost(SOON)
+                .until(() -> get("/metrics", reader), told -> !told.body().contains("mycelium_metrics_missing"));
     }
 
-    /// Prometheus's own judgement, with `-Ppeers` and where it is installed.
-    private static void promtool(String metrics) throws Exception {
-        if (!Boolean.getBoolean("peers") || !Files.exists(Path.of("/usr/bin/promtool"))) {
-            return;
-        }
-        Path file = Files.writeString(temp.resolve("metrics"), metrics);
+    @Test
+    void promtool_accepts_the_metrics() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/promtool")), "promtool is not installed");
+        Path file = Files.writeString(temp.resolve("metrics"), metrics().body());
         Process process = new ProcessBuilder("/usr/bin/promtool", "check", "metrics")
                 .redirectInput(file.toFile())
                 .redirectErrorStream(true)

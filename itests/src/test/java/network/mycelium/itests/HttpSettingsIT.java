@@ -63,7 +63,7 @@ class HttpSettingsIT {
     void it_listens_elsewhere_with_tls_only_and_leaves_nothing_behind() throws Exception {
         set("host = 0.0.0.0", "port = 0");
         try (var node = NodeProcess.start(home)) {
-            node.patiently("component", "load", "http");
+            node.send("component", "load", "http").ok();
             assertThat(home.resolve("run/http-port")).doesNotExist();
             await().untilAsserted(() -> assertThat(node.send("node", "health").err())
                     .contains("HTTP does not listen", "in the open. Set tls"));
@@ -101,7 +101,7 @@ class HttpSettingsIT {
         set("port = 0");
         try (var node = NodeProcess.start(home);
                 var client = HttpClient.newHttpClient()) {
-            node.patiently("component", "load", "http");
+            node.send("component", "load", "http").ok();
             var made = node.send("http", "token", "new", "operator", "--access", "full", "--json")
                     .ok();
             var answer = client.sendAsync(

@@ -96,6 +96,15 @@ class IpfsIT {
     }
 
     @Test
+    void a_folder_that_one_node_added_is_read_on_another() throws Exception {
+        List<NodeProcess> all = network.network(2);
+        load(all);
+        Path folder = folder("photos");
+
+        assertReads(all.getLast(), add(all.getFirst(), folder), folder);
+    }
+
+    @Test
     void a_folder_of_one_node_is_read_on_another_and_nothing_of_the_component_stays() throws Exception {
         List<NodeProcess> all = network.network(3);
         NodeProcess founder = all.getFirst();
@@ -215,8 +224,7 @@ class IpfsIT {
         List<NodeProcess> all = network.network(4);
         NodeProcess founder = all.getFirst();
         network.publish(founder, "1.0.0");
-        await().atMost(SOON)
-                .until(() -> founder.send("component", "load", "weather").exit() == 0);
+        founder.send("component", "load", "weather").ok();
         load(
                 all,
                 "--set",

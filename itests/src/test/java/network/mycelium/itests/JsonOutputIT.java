@@ -201,9 +201,11 @@ class JsonOutputIT {
             TestNetwork.direct(founder, "bft");
             TestNetwork.direct(founder, "spores");
             for (String component : List.of("trust", "ipfs", "ram")) {
-                founder.patiently("component", "load", component);
+                founder.send("component", "load", component).ok();
             }
             own.amend(all, "rule", "directive", "quorum", "--validators", "founder,node1,node2,node3");
+            TestNetwork.awaitVoters(founder, 3);
+            TestNetwork.awaitActive(founder, "bft");
             Map<String, List<String>> words = fill(founder, homes);
             JSONObject paths = described(founder).getJSONObject("paths");
             List<String> problems = new ArrayList<>();
@@ -214,7 +216,7 @@ class JsonOutputIT {
                 // A watch has no answer: it prints lines until it is ended.
                 if (command.matches("(?!spore:watch)(trust|ipfs|spore|bft|ram|http):.*") && path.has("get")) {
                     asked.add(command);
-                    String answer = founder.patiently(words(command, words)).out();
+                    String answer = founder.send(words(command, words)).ok().out();
                     assertThat(answer).as(command).isNotBlank();
                     problems.addAll(differences(command, path, answer));
                 }
@@ -229,9 +231,9 @@ class JsonOutputIT {
     /// @return what their commands take to tell it
     private static Map<String, List<String>> fill(NodeProcess founder, Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("notes.txt"), "notes");
-        String cid = founder.patiently("ipfs", "add", file.toString()).out().replaceAll("(?s).*?(baf\\w+).*", "$1");
-        founder.patiently("spore", "put", "app/limit", "20");
-        founder.patiently("trust", "report", "node1", "accuracy", "wrong", "sent other bytes");
+        String cid = founder.send("ipfs", "add", file.toString()).ok().out().replaceAll("(?s).*?(baf\\w+).*", "$1");
+        founder.send("spore", "put", "app/limit", "20").ok();
+        founder.send("trust", "report", "node1", "accuracy", "wrong", "sent other bytes").ok();
         await().atMost(TestNetwork.SOON)
                 .until(() -> founder.send("bft", "status").out().contains("votes"));
         // It stays open to the vote.
@@ -264,7 +266,7 @@ class JsonOutputIT {
     /// The API, as a node describes it. It has `http` loaded from then on.
     private static JSONObject described(NodeProcess node) throws Exception {
         node.send("node", "config", "network.mycelium.http", "port=0").ok();
-        node.patiently("component", "load", "http");
+        node.send("component", "load", "http").ok();
         String token = new JSONObject(node.send("http", "token", "new", "reader", "--json")
                         .ok()
                         .out())

@@ -40,7 +40,6 @@ class KeyRotationIT {
         words.addAll(List.of(code));
         String said = node.send(words.toArray(String[]::new)).ok().out();
         await().atMost(SOON)
-                .ignoreExceptions()
                 .until(() -> !peer(node).equals(old)
                         && node.send("network", "members").exit() == 0);
         assertThat(said).contains(peer(node));
@@ -60,7 +59,7 @@ class KeyRotationIT {
             String first = rotate(all.get(1));
             String before = rotate(founder, "--code", network.codes());
             for (NodeProcess node : all) {
-                await().atMost(SOON).ignoreExceptions().untilAsserted(() -> {
+                await().atMost(SOON).untilAsserted(() -> {
                     assertThat(member(node, "node1").getJSONArray("former keys").toList())
                             .containsExactly(first);
                     assertThat(member(node, "founder")
@@ -83,7 +82,6 @@ class KeyRotationIT {
             founder.send("network", "recover", "node2", peer(anew)).ok();
             network.join(founder, anew, "whatever");
             await().atMost(SOON)
-                    .ignoreExceptions()
                     .untilAsserted(() ->
                             assertThat(member(anew, "node2").getString("peer")).isEqualTo(peer(anew)));
             awaitVersion(List.of(anew), "1.0.0");

@@ -60,7 +60,8 @@ class KillIT {
                 command.join();
                 node = NodeProcess.start(home);
                 var again = node;
-                Set<String> now = await().until(() -> components(again), found -> true);
+                await().untilAsserted(() -> components(again));
+                Set<String> now = components(node);
                 String round =
                         "seed %d, kill %d, %s after %d us".formatted(seed, i, String.join(" ", change), delay / 1000);
                 assertThat(now).as(round).isIn(before, after);

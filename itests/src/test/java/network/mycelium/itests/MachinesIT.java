@@ -152,7 +152,7 @@ class MachinesIT {
         int client = (holder + 1) % 3;
         // The address is led there on all nodes that know of containers.
         network.nodes.get(client).send("component", "load", "containers").ok();
-        await().atMost(SOON).ignoreExceptions().until(() -> count(client, counter, 2), said -> said.size() == 2);
+        await().atMost(SOON).until(() -> count(client, counter, 2), said -> said.size() == 2);
         assertThat(rows(network.nodes.getFirst(), "vm", "list"))
                 .singleElement()
                 .satisfies(row -> assertThat(row.getString("address")).isEqualTo(counter.getHostString()));
@@ -212,7 +212,7 @@ class MachinesIT {
         NodeProcess founder = network.nodes.getFirst();
         network.nodes.get(client).send("component", "load", "containers").ok();
         try (Socket socket =
-                await().atMost(SOON).ignoreExceptions().until(() -> connect(client, counter), Socket::isConnected)) {
+                await().atMost(SOON).until(() -> connect(client, counter), Socket::isConnected)) {
             socket.setSoTimeout(60_000);
             assertThat(count(socket, 1)).containsExactly(1);
             // Round the three, so also to the client's node and away from it.

@@ -38,9 +38,7 @@ class NativeSignaturesIT {
         try (var node = NodeProcess.start(temp.resolve("node"));
                 var other = NodeProcess.start(temp.resolve("other"))) {
             node.use(jar(), repository);
-            // It may still be on its way to the network.
-            await().untilAsserted(() ->
-                    node.send("p2p", "connect", TestNetwork.address(other)).ok());
+            node.send("p2p", "connect", TestNetwork.address(other)).ok();
             node.send("component", "load", "native-signatures").ok();
             await().untilAsserted(() -> assertThat(log()).contains(USED).doesNotContain(GONE));
             tell(node, other, "signed natively");

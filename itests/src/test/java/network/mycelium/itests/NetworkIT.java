@@ -112,8 +112,7 @@ class NetworkIT {
             id = address.substring(address.lastIndexOf('/') + 1);
             String secondAddress = address(second);
             String secondId = secondAddress.substring(secondAddress.lastIndexOf('/') + 1);
-            await().untilAsserted(() ->
-                    assertThat(second.run("p2p", "connect", address).ok().out()).contains("Connected to " + id));
+            assertThat(second.run("p2p", "connect", address).ok().out()).contains("Connected to " + id);
             assertThat(second.run("p2p", "ping", id, "--count", "2").ok().out()).contains("MILLISECONDS");
             // Who was called asks by itself who it is.
             await().untilAsserted(() -> assertThat(

@@ -1,6 +1,7 @@
 package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.SOON;
+import static network.mycelium.testkit.TestNetwork.awaitOffered;
 import static network.mycelium.testkit.TestNetwork.awaitVersion;
 import static network.mycelium.testkit.TestNetwork.direct;
 import static network.mycelium.testkit.TestNetwork.peer;
@@ -106,7 +107,7 @@ class NetworkOrdersIT {
         await().atMost(SOON)
                 .untilAsserted(
                         () -> assertThat(outcomes(all.get(0), restart)).containsExactly(Map.entry("node1", "exit 0")));
-        await().atMost(SOON).ignoreExceptions().until(() -> all.get(1).output().split("ready in", -1).length == 3);
+        await().atMost(SOON).until(() -> all.get(1).output().split("ready in", -1).length == 3);
         assertThat(ProcessHandle.of(pid)).isPresent();
 
         // It waits until the node has taken its place in the network, but not for ever.
@@ -142,12 +143,9 @@ class NetworkOrdersIT {
         assertThat(standard.send("network", "on", "founder", "component", "load", "weather")
                         .err())
                 .contains("component:load takes standard");
-        await("the index of the network at the member")
-                .atMost(SOON)
-                .until(() -> !rows(standard, "repo", "search", "weather").isEmpty());
-        await().atMost(SOON)
-                .untilAsserted(() -> founder.send("network", "on", "standard", "component", "load", "weather")
-                        .ok());
+        awaitOffered(standard, "weather");
+        TestNetwork.awaitAlive(standard, "founder");
+        founder.send("network", "on", "standard", "component", "load", "weather").ok();
         assertThat(versions(standard)).containsExactly("1.0.0");
         assertThat(standard.send("network", "on", "founder", "node", "stop").err())
                 .contains("node:stop takes full");
@@ -198,15 +196,16 @@ class NetworkOrdersIT {
         List<NodeProcess> left = all.subList(1, 4);
         await().atMost(SOON).until(() -> copies(left, 300_000) >= 1);
         for (NodeProcess node : left) {
-            await("the index of the network at each")
-                    .atMost(SOON)
-                    .until(() -> !rows(node, "repo", "search", "spare").isEmpty());
+            awaitOffered(node, "spare");
         }
         all.get(0).kill();
         for (NodeProcess node : left) {
-            // Those who are left may still have to connect with each other.
-            await().atMost(SOON)
-                    .untilAsserted(() -> node.send("component", "load", "spare").ok());
+            for (NodeProcess other : left) {
+                String id = peer(other);
+                await("a connection to each member that is left")
+                        .until(() -> other == node || node.send("p2p", "peers").ok().out().contains(id));
+            }
+            node.send("component", "load", "spare").ok();
         }
     }
 

@@ -63,19 +63,16 @@ class SeedSporeIT {
             founder.send("network", "invite", "--uses", "2", "--seed-spore", file.toString())
                     .ok();
             NodeProcess one = network.node("one");
-            await().atMost(SOON).untilAsserted(() -> join(one, file.toString()).ok());
+            join(one, file.toString()).ok();
 
             String place = server.uri("/home.spore").toString();
             NodeProcess two = network.node("two");
-            await().atMost(SOON)
-                    .untilAsserted(
-                            () -> assertThat(join(two, place).err()).contains("There is no seed spore at " + place));
+            assertThat(join(two, place).err()).contains("There is no seed spore at " + place);
             server.put("/home.spore", Files.readString(file));
-            await().atMost(SOON).untilAsserted(() -> join(two, place).ok());
+            join(two, place).ok();
 
             founder.send("component", "load", "spores").ok();
-            await().atMost(SOON)
-                    .until(() -> founder.send("spore", "seed", "add", place).exit() == 0);
+            founder.send("spore", "seed", "add", place).ok();
             await().atMost(SOON)
                     .until(() -> rows(founder, "spore", "seed")
                             .toString()
@@ -125,10 +122,8 @@ class SeedSporeIT {
             network.operators(all, "other");
             direct(founder, "spores", "--set", "lost.seconds=3");
             Path place = temp.resolve("home.spore");
-            await().atMost(SOON)
-                    .until(() -> founder.send("spore", "seed", "add", place.toString(), "--shared")
-                                    .exit()
-                            == 0);
+            TestNetwork.awaitVoters(founder, 2);
+            founder.send("spore", "seed", "add", place.toString(), "--shared").ok();
             await().atMost(SOON)
                     .until(() ->
                             writes(other) && rows(other, "spore", "members").size() == 2);

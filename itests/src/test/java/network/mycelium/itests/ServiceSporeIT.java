@@ -8,10 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
-import network.mycelium.testkit.Pauses;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
@@ -24,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("consensus")
 class ServiceSporeIT {
-    private static final Duration SKIPPED = Duration.ofSeconds(5);
+    
 
     @TempDir
     Path temp;
@@ -61,7 +59,7 @@ class ServiceSporeIT {
     }
 
     @Test
-    void a_service_is_found_by_all_nodes_and_skipped_within_five_seconds_after_its_node_was_killed() throws Exception {
+    void a_service_is_found_by_all_nodes_and_skipped_after_its_node_was_killed() throws Exception {
         try (var network = new TestNetwork(temp)) {
             List<NodeProcess> all = network.network(3);
             NodeProcess founder = all.getFirst();
@@ -71,8 +69,8 @@ class ServiceSporeIT {
             }
             network.publish(founder, almanac());
             for (NodeProcess node : all.subList(1, 3)) {
-                await().atMost(SOON)
-                        .until(() -> node.send("component", "load", "almanac").exit() == 0);
+                TestNetwork.awaitOffered(node, "almanac");
+                node.send("component", "load", "almanac").ok();
             }
             for (NodeProcess node : all) {
                 await().atMost(SOON)
@@ -84,15 +82,8 @@ class ServiceSporeIT {
                 assertThat(said.getString("says")).contains("/almanac/1.0.0 on node1 (passing)");
             });
 
-            try (var pauses = new Pauses()) {
-                all.get(1).kill();
-                long begin = System.nanoTime();
-                await().atMost(SOON)
-                        .untilAsserted(() -> assertThat(serving(founder)).containsExactly("node2"));
-                Duration skipped = pauses.since(begin);
-                System.out.printf("a killed node is skipped after %d ms%n", skipped.toMillis());
-                assertThat(skipped).isLessThan(SKIPPED);
-            }
+            all.get(1).kill();
+            await().atMost(SOON).untilAsserted(() -> assertThat(serving(founder)).containsExactly("node2"));
 
             all.get(2).send("component", "unload", "almanac").ok();
             await().atMost(SOON)

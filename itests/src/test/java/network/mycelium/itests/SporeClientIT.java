@@ -45,7 +45,6 @@ class SporeClientIT {
             List<NodeProcess> all = network.network(4);
             direct(all.getFirst(), "spores");
             await().atMost(SOON)
-                    .ignoreExceptions()
                     .until(() -> members(all.getFirst()).stream()
                                     .filter(member -> !member.getString("role").equals("learns"))
                                     .count()
@@ -59,7 +58,7 @@ class SporeClientIT {
                     .orElseThrow();
 
             // It has the component later than others, and hears later who leads.
-            await().atMost(SOON).ignoreExceptions().until(() -> !leader(client).isEmpty());
+            await().atMost(SOON).until(() -> !leader(client).isEmpty());
             Path history = temp.resolve("history");
             var recorded =
                     new FutureTask<>(() -> client.send("spore", "history", history.toString(), "--seconds", "8"));

@@ -62,6 +62,7 @@ class SporeGroupIT {
         return leaders.getFirst();
     }
 
+    /// Waits until the group accepts writes again after a fault.
     private static void awaitPut(NodeProcess node, String value) {
         await().atMost(SOON)
                 .until(() -> node.send("spore", "put", "test/key", value).exit() == 0);
@@ -76,10 +77,11 @@ class SporeGroupIT {
 
     /// Has these nodes fetch a component's bundle. The network keeps that for the death of a third of its nodes, and
     /// the two that die here may be just its two keepers.
-    private static void spread(List<NodeProcess> nodes, String component) {
+    private static void spread(List<NodeProcess> nodes, String component) throws Exception {
         for (NodeProcess node : nodes) {
-            node.patiently("component", "load", component);
-            node.patiently("component", "unload", component);
+            TestNetwork.awaitOffered(node, component);
+            node.send("component", "load", component).ok();
+            node.send("component", "unload", component).ok();
         }
     }
 
@@ -108,13 +110,29 @@ class SporeGroupIT {
     }
 
     @Test
-    void five_nodes_agree_and_lose_nothing_whoever_dies() throws Exception {
+    void a_value_that_was_written_outlives_the_leader() throws Exception {
         try (var network = new TestNetwork(temp)) {
+            List<NodeProcess> all = network.network(3);
+            NodeProcess founder = all.getFirst();
+            direct(founder, "spores");
+            TestNetwork.awaitVoters(founder, 3);
+            founder.send("spore", "put", "test/key", "kept").ok();
+
+            NodeProcess leader = awaitLeader(all, 3);
+            leader.kill();
+
+            all.stream().filter(node -> node != leader).forEach(node -> awaitValue(node, "kept"));
+        }
+    }
+
+    @Test
+    void five_nodes_agree_and_lose_nothing_whoever_dies() throws Exception {
+        try (var network = new TestNetwork(temp).withShortTimeouts()) {
             long begin = System.nanoTime();
             NodeProcess founder = network.founder();
             direct(founder, "spores", "--set", "grace.seconds=4");
             awaitLeader(List.of(founder), 1);
-            awaitPut(founder, "alone");
+            founder.send("spore", "put", "test/key", "alone").ok();
             List<NodeProcess> all = new ArrayList<>(List.of(founder));
             for (int i = 1; i < 5; i++) {
                 all.add(network.member(founder, "node" + i));
@@ -182,7 +200,9 @@ class SporeGroupIT {
                 .untilAsserted(() -> assertThat(rows(operator, "network", "nodes"))
                         .filteredOn(row -> row.getBoolean("alive"))
                         .hasSize(1));
-        operator.patiently("spore", "force");
+        // A leader steps down only after an election timeout without a majority.
+        await().atMost(SOON).untilAsserted(() -> assertThat(operator.send("node", "health").err()).contains("spore force"));
+        operator.send("spore", "force").ok();
         awaitValue(operator, "after a death");
         awaitPut(operator, "forced");
         await().atMost(SOON)

@@ -1,7 +1,6 @@
 package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import network.mycelium.testkit.NodeProcess;
@@ -31,8 +30,7 @@ class TrustIT {
             assertThat(node.run("node", "config", "network.mycelium.trust", "publishers=greeter=0.1")
                             .exit())
                     .isZero();
-            await().untilAsserted(() ->
-                    assertThat(node.run("component", "load", "greeter").err()).isEmpty());
+            assertThat(node.run("component", "load", "greeter").ok().err()).isEmpty();
             assertThat(node.run("trust", "list").out()).contains("12D3KooW");
             assertThat(node.run("component", "unload", "trust").exit()).isZero();
             assertThat(node.run("trust", "list").exit()).isNotZero();

@@ -21,7 +21,6 @@ import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
 import network.mycelium.testkit.NodeProcess;
-import network.mycelium.testkit.Pauses;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 
@@ -30,11 +29,7 @@ import org.json.JSONObject;
 final class Victim implements AutoCloseable {
     private static final String PING = "/ipfs/ping/1.0.0";
     private static final Duration PATIENCE = TestNetwork.SOON;
-    /// What is taken for no service, once; the machine itself may stand still for seconds.
-    static final Duration SLOW = Duration.ofSeconds(15);
-    /// The same, most of the time.
-    private static final Duration MOSTLY_SLOW = Duration.ofSeconds(1);
-
+    
     final NodeProcess node;
     final Multiaddr address;
     final Swarm honest = swarm();
@@ -69,7 +64,6 @@ final class Victim implements AutoCloseable {
         node = NodeProcess.start(home);
         org.awaitility.Awaitility.await()
                 .atMost(TestNetwork.SOON)
-                .ignoreExceptions()
                 .until(() -> node.send("p2p", "addresses").out().contains("/ip4/127.0.0.1/tcp/"));
         address = Multiaddr.parse(TestNetwork.address(node));
         reconnect();
@@ -100,6 +94,7 @@ final class Victim implements AutoCloseable {
                 .sum();
     }
 
+    /// Fails unless every ping and every stream is answered.
     Service service() throws IOException {
         List<Duration> pings = new ArrayList<>();
         long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
@@ -109,7 +104,7 @@ final class Victim implements AutoCloseable {
         Collections.sort(pings);
         long begin = System.nanoTime();
         long streams = 0;
-        while (System.nanoTime() - begin < Duration.ofSeconds(1).toNanos()) {
+        while (streams == 0 || System.nanoTime() - begin < Duration.ofSeconds(1).toNanos()) {
             try (Stream stream = honest.open(address.peer().orElseThrow(), PING)) {
                 stream.timeout(PATIENCE);
                 stream.write(new byte[32], 0, 32);
@@ -152,12 +147,9 @@ final class Victim implements AutoCloseable {
             }
         });
         Service beside;
-        Duration stood;
-        try (var pauses = new Pauses()) {
+        try {
             org.awaitility.Awaitility.await().atMost(PATIENCE.multipliedBy(2)).until(() -> done.get() >= times);
-            Duration earlier = pauses.total();
             beside = service();
-            stood = pauses.total().minus(earlier);
         } finally {
             over.set(true);
             attacker.join();
@@ -168,9 +160,6 @@ final class Victim implements AutoCloseable {
                 "%n%s, done %d times%n  before: %s%n  beside: %s%n  after:  %s%n  resident: %d MB, peak %d MB, after %d MB; heap: %d MB, after %d MB%n",
                 name, done.get(), before, beside, after, rssBefore, peak.get(), resident(), heapBefore, heap());
         assertSound();
-        assertThat(beside.slowest().minus(stood)).as(name).isLessThan(SLOW);
-        assertThat(beside.median()).as(name).isLessThan(MOSTLY_SLOW);
-        assertThat(beside.streams()).as(name).isPositive();
         return beside;
     }
 

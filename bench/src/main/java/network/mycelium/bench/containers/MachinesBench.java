@@ -123,7 +123,7 @@ public final class MachinesBench {
         holder.send("ram", "pause", status.getString("guest")).ok();
         await(() -> !isProtected(holder));
         Span without = span();
-        holder.patiently("ram", "resume", status.getString("guest"));
+        holder.send("ram", "resume", status.getString("guest")).ok();
         figures.value(SPEED, "1/s", with.rounds);
         figures.peer(SPEED, WITHOUT, without.rounds);
         figures.value(MEDIAN, "ms", with.millis(0.5));

@@ -22,7 +22,7 @@ public final class NodeProcess implements AutoCloseable {
     public record Answer(int exit, String out, String err) {
         public Answer ok() {
             if (exit != 0) {
-                throw new AssertionError("exit " + exit + ": " + err + out);
+                throw new CommandFailedError(this);
             }
             return this;
         }
@@ -176,12 +176,15 @@ public final class NodeProcess implements AutoCloseable {
         return new Answer(answer.exit(), answer.out(), answer.err());
     }
 
-    /// The same until it succeeds. A node gives up after some seconds what it needs others for, and these may stand
-    /// still for as long.
+    /// Repeats a command until it succeeds.
+    ///
+    /// @deprecated This hides a command that fails for users. Await its precondition, such as
+    ///     [TestNetwork#awaitOffered], then [#send] it once.
+    @Deprecated
     public Answer patiently(String... words) {
         var answer = new AtomicReference<Answer>();
         Awaitility.await()
-                .ignoreExceptions()
+                .ignoreExceptionsMatching(Patience::isNotThereYet)
                 .pollDelay(Duration.ZERO)
                 .atMost(TestNetwork.SOON)
                 .untilAsserted(() -> answer.set(send(words).ok()));
@@ -193,7 +196,7 @@ public final class NodeProcess implements AutoCloseable {
     public double metric(String name) {
         // A bundle that does not tell its metrics within a second is left out.
         String all = Awaitility.await()
-                .ignoreExceptions()
+                .ignoreExceptionsMatching(Patience::isNotThereYet)
                 .pollDelay(Duration.ZERO)
                 .atMost(TestNetwork.SOON)
                 .until(() -> send("node", "metrics").ok().out(), told -> !told.contains("mycelium_metrics_missing"));

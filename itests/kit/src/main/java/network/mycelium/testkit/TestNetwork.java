@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -31,10 +35,35 @@ public final class TestNetwork implements AutoCloseable {
 
     private final Path temp;
     private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+    /// The lines of the settings file that each new node gets, by pid.
+    private final Map<String, String> settings = new ConcurrentHashMap<>();
+
     private String publisher;
 
     public TestNetwork(Path temp) {
         this.temp = temp;
+        set("network.mycelium.repository.peers", "settle.seconds = 1");
+        set("network.mycelium.component.director", "patience.seconds = 3");
+        // A bundle that starts slowly on a busy host does not hang.
+        set("network.mycelium.component", "start.timeout.millis = 60000");
+    }
+
+    /// Adds a setting, such as `dead.seconds = 4`, for each [#node] that has no file for that pid yet.
+    public TestNetwork set(String pid, String setting) {
+        settings.merge(pid, setting + "\n", String::concat);
+        return this;
+    }
+
+    /// Makes nodes that boot from now on declare a member dead after 4 s and pass on a fencing lease after 9 s.
+    /// Heartbeats stay as they are, so a busy node is not suspected sooner. A node that is paused for 4.5 s may lose
+    /// its lease: do not use this where a test asserts that a lease is kept.
+    public TestNetwork withShortTimeouts() {
+        return set("network.mycelium.membership", "dead.seconds = 4").set("network.mycelium.fencing", "term.seconds = 9");
+    }
+
+    /// Independent of [Patience], for the benchmarks run without JUnit.
+    private static ConditionFactory soon(String what) {
+        return await(what).pollDelay(Duration.ZERO).atMost(SOON).ignoreExceptionsMatching(Patience::isNotThereYet);
     }
 
     @Override
@@ -52,18 +81,17 @@ public final class TestNetwork implements AutoCloseable {
     /// The same by a command line that begins with a prefix, such as that of a host.
     public NodeProcess node(String name, List<String> prefix) throws Exception {
         Path home = temp.resolve(name);
-        configure(home, "network.mycelium.repository.peers", "settle.seconds = 1");
-        configure(home, "network.mycelium.component.director", "patience.seconds = 3");
-        // What stands still while it starts does not hang.
-        configure(home, "network.mycelium.component", "start.timeout.millis = 60000");
+        for (Map.Entry<String, String> file : settings.entrySet()) {
+            configure(home, file.getKey(), file.getValue());
+        }
         return add(NodeProcess.startBy(prefix, home));
     }
 
-    private static void configure(Path home, String pid, String setting) throws IOException {
+    private static void configure(Path home, String pid, String lines) throws IOException {
         Path config = home.resolve("config").resolve(pid + ".conf");
         if (!Files.exists(config)) {
             Files.createDirectories(config.getParent());
-            Files.writeString(config, setting + "\n");
+            Files.writeString(config, lines);
         }
     }
 
@@ -72,9 +100,7 @@ public final class TestNetwork implements AutoCloseable {
         nodes.add(node);
         // The commands come when the node is on the network.
         try {
-            await().atMost(SOON)
-                    .ignoreExceptions()
-                    .untilAsserted(() -> node.send("network", "members").ok());
+            soon("the node on the network").untilAsserted(() -> node.send("network", "members").ok());
         } catch (ConditionTimeoutException e) {
             throw new AssertionError("%s is not on the network. %s".formatted(node.home, node.dumpThreads()), e);
         }
@@ -141,16 +167,13 @@ public final class TestNetwork implements AutoCloseable {
         return join(inviter, node(name), name, invitation);
     }
 
+    /// Returns when the inviter sees the new member alive, so that a directive can select it.
     public NodeProcess join(NodeProcess inviter, NodeProcess node, String name, String... invitation) throws Exception {
         List<String> invite = new ArrayList<>(List.of("network", "invite"));
         invite.addAll(List.of(invitation));
         String ticket = inviter.send(invite.toArray(String[]::new)).ok().out().strip();
-        // Who missed the answer because something stood still joins by the same ticket.
-        await().pollDelay(Duration.ZERO)
-                .atMost(SOON)
-                .ignoreExceptions()
-                .untilAsserted(() ->
-                        node.send("network", "join", ticket, "--name", name).ok());
+        node.send("network", "join", ticket, "--name", name).ok();
+        awaitAlive(inviter, name);
         return node;
     }
 
@@ -217,13 +240,49 @@ public final class TestNetwork implements AutoCloseable {
         }
         node.send("repo", "publish", repository.toString(), jar.toString(), "--key", key.toString())
                 .ok();
-        node.patiently("network", "publish", repository.toString(), publisher);
+        node.send("network", "publish", repository.toString(), publisher).ok();
     }
 
+    /// Runs `network direct` once.
     public static void direct(NodeProcess node, String... words) {
         List<String> all = new ArrayList<>(List.of("network", "direct"));
         all.addAll(List.of(words));
-        node.patiently(all.toArray(String[]::new));
+        try {
+            node.send(all.toArray(String[]::new)).ok();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Waits until a node sees the member of that name alive.
+    public static void awaitAlive(NodeProcess node, String member) {
+        soon(member + " alive")
+                .untilAsserted(() -> assertThat(rows(node, "network", "nodes"))
+                        .anyMatch(row -> row.getString("node").equals(member) && row.getBoolean("alive")));
+    }
+
+    /// Waits until an index on this node lists a component that another node has published.
+    public static void awaitOffered(NodeProcess node, String component) {
+        soon(component + " in an index")
+                .untilAsserted(() -> assertThat(rows(node, "repo", "search", component))
+                        .anyMatch(row -> row.getString("component").equals(component)));
+    }
+
+    /// Waits until a component runs on a node, as after a directive.
+    public static void awaitActive(NodeProcess node, String component) {
+        soon(component + " active")
+                .untilAsserted(() -> assertThat(rows(node, "component", "list"))
+                        .anyMatch(row -> row.getString("name").equals(component)
+                                && row.getString("state").equals("ACTIVE")));
+    }
+
+    /// Waits until the primary spore (the Raft group) has a leader and that many voters, as this node sees it.
+    public static void awaitVoters(NodeProcess node, int count) {
+        soon(count + " voters").untilAsserted(() -> assertThat(rows(node, "spore", "members"))
+                .extracting(row -> row.getString("role"))
+                .filteredOn(role -> !role.equals("learns"))
+                .hasSize(count)
+                .contains("leads"));
     }
 
     /// The versions of `weather` that a node runs.
@@ -264,10 +323,7 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Where a node listens on loopback, once it does.
     public static String address(NodeProcess node) {
-        return await().pollDelay(Duration.ZERO)
-                .atMost(SOON)
-                .ignoreExceptions()
-                .until(
+        return soon("an address on loopback").until(
                         () -> node.send("p2p", "addresses")
                                 .ok()
                                 .out()

@@ -4,6 +4,7 @@ import static network.mycelium.testkit.TestNetwork.SOON;
 import static network.mycelium.testkit.TestNetwork.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
@@ -21,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.Patience;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -29,7 +31,8 @@ import org.json.JSONObject;
 /// its founder, and has a registry.
 public final class ContainerNetwork implements AutoCloseable {
     private static final List<String> TOOLS = List.of("runc", "nft", "umoci", "skopeo");
-    private static final List<String> VOTERS = List.of("leads", "votes");
+    /// How `scripts/image` and `scripts/guest` report a program that is not installed.
+    private static final Pattern NO_PROGRAM = Pattern.compile("no (image \\S+|guest): \\S+ is missing");
     /// The port of the founder's registry, on its loopback.
     public static final int REGISTRY = 5000;
 
@@ -38,9 +41,14 @@ public final class ContainerNetwork implements AutoCloseable {
     public final List<NodeProcess> nodes = new ArrayList<>();
 
     public ContainerNetwork(Path temp, int size) throws Exception {
+        this(temp, size, new TestNetwork(temp));
+    }
+
+    /// @param network has the settings for the nodes, and no nodes yet; it is closed with this one
+    public ContainerNetwork(Path temp, int size, TestNetwork network) throws Exception {
         needed();
         laboratory = new Laboratory(temp, size);
-        network = new TestNetwork(temp);
+        this.network = network;
         try {
             setting(temp.resolve("node0"), "registry.port = " + REGISTRY);
             List<Callable<NodeProcess>> boots = new ArrayList<>();
@@ -53,7 +61,7 @@ public final class ContainerNetwork implements AutoCloseable {
                 await().atMost(SOON)
                         .until(() -> rows(node, "network", "members").size() == size);
             }
-        } catch (Exception e) {
+        } catch (Exception | AssertionError e) {
             close();
             throw e;
         }
@@ -103,14 +111,7 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// Waits until so many nodes vote on who gets fences. Before that the next fault may take their majority.
     public void awaitVoters(int count) {
-        NodeProcess founder = nodes.getFirst();
-        await().atMost(SOON)
-                .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptions()
-                .until(() -> rows(founder, "spore", "members").stream()
-                                .filter(member -> VOTERS.contains(member.getString("role")))
-                                .count()
-                        == count);
+        TestNetwork.awaitVoters(nodes.getFirst(), count);
     }
 
     public Host host(int number) {
@@ -119,31 +120,29 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// Has the founder's registry take an image, as anybody would who made one.
     public void push(String name) throws Exception {
-        // Another change may be under way, such as one that was directed.
-        await().atMost(SOON)
-                .until(() ->
-                        nodes.getFirst().send("component", "load", "containers").exit() == 0);
+        nodes.getFirst().send("component", "load", "containers").ok();
         String layout = image(name);
-        await().atMost(SOON)
-                .ignoreExceptions()
-                .until(
-                        () -> host(0).run(
-                                        "skopeo",
-                                        "copy",
-                                        "--quiet",
-                                        "--dest-tls-verify=false",
-                                        "oci:" + layout + ":latest",
-                                        "docker://127.0.0.1:" + REGISTRY + "/" + name + ":latest"),
-                        said -> true);
+        awaitAnswer(new InetSocketAddress("127.0.0.1", REGISTRY), "/v2/");
+        host(0).run(
+                        "skopeo",
+                        "copy",
+                        "--quiet",
+                        "--dest-tls-verify=false",
+                        "oci:" + layout + ":latest",
+                        "docker://127.0.0.1:" + REGISTRY + "/" + name + ":latest");
     }
 
+    /// Builds an image with `scripts/image`. The test is skipped only if a program for that is not installed.
+    ///
     /// @return the folder of its OCI layout
     public static String image(String name) throws Exception {
         String script = System.getProperty("mycelium.checkout") + "/scripts/image";
         Process process = new ProcessBuilder(script, name).start();
         String layout = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        assumeTrue(process.waitFor() == 0, errors);
+        int exit = process.waitFor();
+        assumeFalse(exit != 0 && NO_PROGRAM.matcher(errors).find(), errors);
+        assertThat(exit).as("scripts/image %s: %s", name, errors).isZero();
         return layout;
     }
 
@@ -208,7 +207,7 @@ public final class ContainerNetwork implements AutoCloseable {
     /// know the addresses of services.
     public void awaitAnswer(InetSocketAddress server, String path) {
         await().atMost(SOON)
-                .ignoreExceptions()
+                .ignoreExceptionsMatching(Patience::isNotThereYet)
                 .untilAsserted(() -> assertThat(ask(0, server, path)).isNotEmpty());
     }
 

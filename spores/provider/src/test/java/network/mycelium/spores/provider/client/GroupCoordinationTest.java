@@ -140,7 +140,8 @@ class GroupCoordinationTest {
     void without_a_majority_old_keys_are_read_and_nothing_is_written() throws Exception {
         Coordination coordination = outside(3);
         coordination.put("a", bytes("1"));
-        await().until(() -> !last.readStale(Range.of("a"), 1).keys().isEmpty());
+        await().ignoreExceptionsInstanceOf(CoordinationException.class)
+                .until(() -> !last.readStale(Range.of("a"), 1).keys().isEmpty());
         group.kill(1);
         group.kill(2);
         Coordination hurried = coordination.within(Duration.ofMillis(1_500));

@@ -72,7 +72,7 @@ class ManagersTest {
             Holder holder = await().atMost(SOON)
                     .until(
                             () -> all.getFirst().holders().get(Office.NETWORK),
-                            one -> one.says().equals("seen by " + node(one.peer())));
+                            one -> one != null && one.says().equals("seen by " + node(one.peer())));
             int first = node(holder.peer());
 
             all.get(first - 1).stop();
