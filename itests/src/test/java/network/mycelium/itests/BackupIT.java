@@ -81,6 +81,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_node_that_lost_its_disk_is_restored_with_its_key_and_its_directives() throws Exception {
         try (var network = new TestNetwork(temp)) {
             NodeProcess founder = network.founder();

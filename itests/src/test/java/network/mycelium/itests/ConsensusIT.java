@@ -78,6 +78,7 @@ class ConsensusIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_quorum_directs_a_node_that_never_loads_the_component() throws Exception {
         List<NodeProcess> validators = network.network(4);
         NodeProcess founder = validators.getFirst();

@@ -81,6 +81,7 @@ class ContainersIT {
 
     @Test
     @Order(1)
+    @Tag("smoke")
     void is_deployed_used_and_scaled_at_one_address() throws Exception {
         InetSocketAddress server = network.deploy("web", "--image", "nginx", "--replicas", "2", "--port", "80");
         await().atMost(SOON)

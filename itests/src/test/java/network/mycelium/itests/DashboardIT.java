@@ -165,6 +165,7 @@ class DashboardIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_wrong_token_is_refused_and_a_right_one_opens_the_page() throws Exception {
         String right = token("desk");
         try (Browser browser = browser("tokens")) {

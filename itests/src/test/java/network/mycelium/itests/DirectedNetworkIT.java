@@ -47,6 +47,7 @@ class DirectedNetworkIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_directive_given_on_one_node_is_done_by_all_with_bundles_from_each_other() throws Exception {
         List<NodeProcess> all = network.network(4);
         network.publish(all.get(0), "1.0.0");

@@ -167,6 +167,7 @@ class EndophyteIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_connection_goes_on_at_the_standby_when_the_node_of_its_machine_is_killed() throws Exception {
         Place place = awaitPlace();
         try (Client client = clientAt(place.other())) {

@@ -38,6 +38,7 @@ class HttpEventsIT {
     }
 
     @Test
+    @Tag("smoke")
     void components_members_and_directives_are_told_as_they_change() throws Exception {
         Path config = temp.resolve("founder/config/network.mycelium.http.conf");
         Files.createDirectories(config.getParent());

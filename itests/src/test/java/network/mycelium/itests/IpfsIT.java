@@ -96,6 +96,7 @@ class IpfsIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_folder_that_one_node_added_is_read_on_another() throws Exception {
         List<NodeProcess> all = network.network(2);
         load(all);

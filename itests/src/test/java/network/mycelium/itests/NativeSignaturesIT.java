@@ -33,6 +33,7 @@ class NativeSignaturesIT {
     }
 
     @Test
+    @Tag("smoke")
     void it_signs_and_verifies_while_it_is_loaded_and_peers_notice_nothing() throws Exception {
         Path repository = temp.resolve("repository");
         try (var node = NodeProcess.start(temp.resolve("node"));

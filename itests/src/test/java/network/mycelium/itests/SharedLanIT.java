@@ -44,6 +44,7 @@ class SharedLanIT {
     }
 
     @Test
+    @Tag("smoke")
     void members_find_each_other_by_mdns_and_those_of_another_network_stay_strangers() throws Exception {
         Optional<String> missing = TwoSites.missing();
         assumeTrue(missing.isEmpty(), missing.orElse(""));

@@ -216,6 +216,7 @@ class ShellIT {
     }
 
     @Test
+    @Tag("smoke")
     void ssh_lets_a_known_key_in_and_nobody_else() throws Exception {
         assumeTrue(
                 !missing("ssh") && !missing("ssh-keygen"),

@@ -110,6 +110,7 @@ class SporeGroupIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_value_that_was_written_outlives_the_leader() throws Exception {
         try (var network = new TestNetwork(temp)) {
             List<NodeProcess> all = network.network(3);

@@ -15,6 +15,7 @@ class TrustIT {
     Path temp;
 
     @Test
+    @Tag("smoke")
     void components_of_publishers_who_are_not_trusted_enough_are_refused_until_the_settings_say_otherwise()
             throws Exception {
         try (var node = NodeProcess.start(temp.resolve("home"))) {

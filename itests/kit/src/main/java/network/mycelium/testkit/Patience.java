@@ -29,7 +29,8 @@ public final class Patience implements BeforeAllCallback {
     public static boolean isNotThereYet(Throwable failure) {
         return switch (failure) {
             case IOException _, UncheckedIOException _, CommandFailedError _, NoSuchElementException _ -> true;
-            case JSONException json -> NO_VALUE.matcher(String.valueOf(json.getMessage())).find();
+            case JSONException json ->
+                NO_VALUE.matcher(String.valueOf(json.getMessage())).find();
             default -> false;
         };
     }

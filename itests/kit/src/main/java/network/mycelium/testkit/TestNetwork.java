@@ -55,10 +55,11 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /// Makes nodes that boot from now on declare a member dead after 4 s and pass on a fencing lease after 9 s.
-    /// Heartbeats stay as they are, so a busy node is not suspected sooner. A node that is paused for 4.5 s may lose
-    /// its lease: do not use this where a test asserts that a lease is kept.
+    /// Heartbeats stay as they are, so a busy node is not suspected sooner. A node that is paused for 4.5 s may
+    /// lose its lease: do not use this where a test asserts that a lease is kept.
     public TestNetwork withShortTimeouts() {
-        return set("network.mycelium.membership", "dead.seconds = 4").set("network.mycelium.fencing", "term.seconds = 9");
+        return set("network.mycelium.membership", "dead.seconds = 4")
+                .set("network.mycelium.fencing", "term.seconds = 9");
     }
 
     /// Independent of [Patience], for the benchmarks run without JUnit.
@@ -100,7 +101,8 @@ public final class TestNetwork implements AutoCloseable {
         nodes.add(node);
         // The commands come when the node is on the network.
         try {
-            soon("the node on the network").untilAsserted(() -> node.send("network", "members").ok());
+            soon("the node on the network")
+                    .untilAsserted(() -> node.send("network", "members").ok());
         } catch (ConditionTimeoutException e) {
             throw new AssertionError("%s is not on the network. %s".formatted(node.home, node.dumpThreads()), e);
         }
@@ -278,11 +280,12 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Waits until the primary spore (the Raft group) has a leader and that many voters, as this node sees it.
     public static void awaitVoters(NodeProcess node, int count) {
-        soon(count + " voters").untilAsserted(() -> assertThat(rows(node, "spore", "members"))
-                .extracting(row -> row.getString("role"))
-                .filteredOn(role -> !role.equals("learns"))
-                .hasSize(count)
-                .contains("leads"));
+        soon(count + " voters")
+                .untilAsserted(() -> assertThat(rows(node, "spore", "members"))
+                        .extracting(row -> row.getString("role"))
+                        .filteredOn(role -> !role.equals("learns"))
+                        .hasSize(count)
+                        .contains("leads"));
     }
 
     /// The versions of `weather` that a node runs.
@@ -323,7 +326,8 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Where a node listens on loopback, once it does.
     public static String address(NodeProcess node) {
-        return soon("an address on loopback").until(
+        return soon("an address on loopback")
+                .until(
                         () -> node.send("p2p", "addresses")
                                 .ok()
                                 .out()
