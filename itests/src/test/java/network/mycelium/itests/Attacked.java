@@ -37,8 +37,7 @@ final class Attacked implements AutoCloseable {
 
     Attacked(Path home) throws Exception {
         node = NodeProcess.start(home);
-        await().atMost(PATIENCE)
-                .until(() -> !TestNetwork.address(node).isEmpty());
+        await().atMost(PATIENCE).until(() -> !TestNetwork.address(node).isEmpty());
         follower = Thread.startVirtualThread(() -> {
             try {
                 node.send("p2p", "follow", TOPIC, "--seconds", "300");

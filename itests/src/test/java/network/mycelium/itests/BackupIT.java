@@ -88,7 +88,8 @@ class BackupIT {
             direct(founder, "greeter");
             String peer = peer(founder);
             String file = temp.resolve("backup").toString();
-            String secret = Files.writeString(temp.resolve("secret"), "correct horse\n").toString();
+            String secret =
+                    Files.writeString(temp.resolve("secret"), "correct horse\n").toString();
             founder.run("node", "backup", file, "--passphrase-file", secret).ok();
 
             lose(List.of(founder));
@@ -115,9 +116,8 @@ class BackupIT {
             List<NodeProcess> lost = new ArrayList<>(all);
             lost.remove(left);
             lose(lost);
-            
+
             NodeProcess sixth = rebuild(network, left, lost, "sixth");
-            
 
             String file = temp.resolve("backup").toString();
             String secret =
@@ -130,7 +130,7 @@ class BackupIT {
                     .contains("A node runs in");
             String peer = peer(left);
             lose(List.of(left, sixth));
-            
+
             assertThat(left.run("restore", file, "--passphrase-file", secret)
                             .ok()
                             .out())
@@ -138,7 +138,7 @@ class BackupIT {
             NodeProcess restored = network.node(name(left));
             assertThat(peer(restored)).isEqualTo(peer);
             rebuild(network, restored, List.of(sixth), "seventh");
-            
+
             String keys = restored.home.resolve("state/spores/keys").toString();
             restored.send("spore", "restore", keys).ok();
             assertThat(restored.send("spore", "get", "test/key").ok().out()).contains("sixth");

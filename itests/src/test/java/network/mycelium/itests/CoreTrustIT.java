@@ -100,7 +100,9 @@ class CoreTrustIT {
             // While it is on trial.
             node.kill();
         }
-        assertThat(current(home)).as("the confirmed core, when the node was killed during a trial").isEqualTo("7.0.0");
+        assertThat(current(home))
+                .as("the confirmed core, when the node was killed during a trial")
+                .isEqualTo("7.0.0");
         try (var node = NodeProcess.launch(dist, home).awaitReady()) {
             await().atMost(SOON)
                     .until(() -> current(home).equals("8.0.0") && core(node).equals("8.0.0"));

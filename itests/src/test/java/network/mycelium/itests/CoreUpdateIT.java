@@ -92,9 +92,7 @@ class CoreUpdateIT {
             Path part = again.home.resolve("cores/7.0.0/core/00-core/version");
             Files.writeString(part, "changed\n");
             NodeProcess mended = network.node("node1");
-            await()
-                    .atMost(SOON.multipliedBy(2))
-                    .until(() -> core(mended).equals("7.0.0"));
+            await().atMost(SOON.multipliedBy(2)).until(() -> core(mended).equals("7.0.0"));
             assertThat(Files.readString(part)).isEqualTo("7.0.0\n");
 
             // A core that is replaced while it is on trial counts as one that did not stay.

@@ -141,18 +141,15 @@ class EndophyteIT {
         var holder = new AtomicInteger();
         var backup = new AtomicInteger();
         // A process is started for each question.
-        await("a copy")
-                .atMost(COPIED)
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> {
-                    holder.set(network.holders(NAME).getFirst());
-                    assertThat(rows(network.nodes.get(holder.get()), "ram", "status"))
-                            .singleElement()
-                            .satisfies(row -> {
-                                assertThat(row.getString("state")).isEqualTo("protected");
-                                backup.set(number(row.getString("backup")));
-                            });
-                });
+        await("a copy").atMost(COPIED).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            holder.set(network.holders(NAME).getFirst());
+            assertThat(rows(network.nodes.get(holder.get()), "ram", "status"))
+                    .singleElement()
+                    .satisfies(row -> {
+                        assertThat(row.getString("state")).isEqualTo("protected");
+                        backup.set(number(row.getString("backup")));
+                    });
+        });
         await("end of all others").atMost(SOON).until(() -> qemus().size() == 2);
         return new Place(holder.get(), backup.get(), 3 - holder.get() - backup.get());
     }

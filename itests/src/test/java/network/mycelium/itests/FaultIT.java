@@ -2,7 +2,6 @@ package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -137,7 +136,7 @@ class FaultIT {
             URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
             core.service(RepositoryIndex.class).add(url, Optional.of(repository.publisher));
             assertThat(core.load("a").component()).isEqualTo("a");
-                assertThat(core.status("a").state()).isEqualTo(State.ACTIVE);
+            assertThat(core.status("a").state()).isEqualTo(State.ACTIVE);
             assertThatThrownBy(() -> core.load("b"))
                     .hasMessageContaining("f.b 1.0.0")
                     .hasMessageContaining("imed out");

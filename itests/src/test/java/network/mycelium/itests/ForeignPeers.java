@@ -116,9 +116,15 @@ final class ForeignPeers {
     static synchronized Path kubo() throws IOException, InterruptedException {
         Assumptions.assumeTrue(Boolean.getBoolean("peers"), "Kubo is tested with -Ppeers alone");
         Assumptions.assumeTrue(
-                runs(log("kubo"), Path.of("."), "sh", "-c", "command -v ipfs || command -v micromamba || command -v go"),
+                runs(
+                        log("kubo"),
+                        Path.of("."),
+                        "sh",
+                        "-c",
+                        "command -v ipfs || command -v micromamba || command -v go"),
                 "Kubo is not installed, nor micromamba or Go to install it");
-        return Path.of(build(checkout(), "scripts/kubo", "itests/target/peers/kubo").getLast());
+        return Path.of(
+                build(checkout(), "scripts/kubo", "itests/target/peers/kubo").getLast());
     }
 
     /// A folder in which Python finds schemathesis.
@@ -126,8 +132,19 @@ final class ForeignPeers {
         Assumptions.assumeTrue(Boolean.getBoolean("peers"), "schemathesis runs with -Ppeers alone");
         Path folder = checkout().resolve("itests/target/peers/schemathesis");
         if (!Files.exists(folder)) {
-            Assumptions.assumeTrue(runs(log("pip"), Path.of("."), "python3", "-m", "pip", "--version"), "pip is not installed");
-            build(checkout().resolve("itests/peers/schemathesis"), "python3", "-m", "pip", "install", "--quiet", "--target", folder.toString(), "-r", "requirements.txt");
+            Assumptions.assumeTrue(
+                    runs(log("pip"), Path.of("."), "python3", "-m", "pip", "--version"), "pip is not installed");
+            build(
+                    checkout().resolve("itests/peers/schemathesis"),
+                    "python3",
+                    "-m",
+                    "pip",
+                    "install",
+                    "--quiet",
+                    "--target",
+                    folder.toString(),
+                    "-r",
+                    "requirements.txt");
         }
         return folder;
     }

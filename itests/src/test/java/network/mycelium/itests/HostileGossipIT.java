@@ -261,9 +261,8 @@ class HostileGossipIT {
     void forged_messages_by_the_thousands() throws Exception {
         Stream stream = hostile.open();
         int rpcs = 60;
-        
+
         attacked.by("30,000 messages that nobody signed", 1, part -> {
-            
             for (int r = 0; r < rpcs; r++) {
                 List<GossipMessage> forged = new ArrayList<>();
                 for (int i = 0; i < 500; i++) {
@@ -281,7 +280,6 @@ class HostileGossipIT {
             }
             // All of it is read when the last bytes fit into the window.
             write(stream, Delimited.frame(new byte[200_000]));
-            
         });
         // A signature is expensive to check: the sender is graylisted after a few, and the rest is skipped.
         assertThat(attacked.rejected()).isBetween(1, rpcs * 500 / 10);
@@ -297,7 +295,7 @@ class HostileGossipIT {
             await().until(() -> attacked.mesh() == 3);
             attacked.alice.topic().publish("so far".getBytes(StandardCharsets.UTF_8));
             deaf.hear("so far");
-            
+
             attacked.by("a peer of the mesh that reads nothing of 20 MB", 1, part -> {
                 for (int i = 0; i < 40; i++) {
                     deliverLarge("large " + i + ".");
@@ -310,11 +308,10 @@ class HostileGossipIT {
     private void deliverLarge(String text) {
         byte[] large = new byte[500_000];
         System.arraycopy(text.getBytes(StandardCharsets.US_ASCII), 0, large, 0, text.length());
-        
-            attacked.alice.topic().publish(large);
-            await().pollInterval(Duration.ofMillis(2))
-                    .atMost(TestNetwork.SOON)
-                    .until(() -> attacked.bob.got().stream().anyMatch(got -> got.startsWith(text)));
-            
+
+        attacked.alice.topic().publish(large);
+        await().pollInterval(Duration.ofMillis(2))
+                .atMost(TestNetwork.SOON)
+                .until(() -> attacked.bob.got().stream().anyMatch(got -> got.startsWith(text)));
     }
 }

@@ -184,7 +184,7 @@ class HostileInsiderShellIT {
         await("they end with their caller")
                 .atMost(SOON)
                 .until(() -> founder.send("p2p", "topics").ok().out().lines().noneMatch(l -> l.startsWith("x ")));
-        
+
         await("that they ended is on record")
                 .atMost(SOON)
                 .until(() -> founder.send("network", "audit", "--json")
@@ -248,7 +248,8 @@ class HostileInsiderShellIT {
 
     @Test
     void what_is_on_record_is_what_was_done_and_by_whom() throws Exception {
-        operator.send("network", "on", "founder", "component", "load", "greeter").ok();
+        operator.send("network", "on", "founder", "component", "load", "greeter")
+                .ok();
         operator.send("network", "on", "founder", "component", "lode", "greeter");
         founder.send("component", "unload", "greeter").ok();
         await().atMost(SOON)

@@ -68,8 +68,7 @@ class HostileMdnsIT {
             run(lan.on(0), "ip", "route", "add", "10.99.0.0/24", "via", TwoSites.address(1));
             run(lan.on(1), "ip", "addr", "add", FAR + "/32", "dev", "lo");
             node.send("component", "load", "mdns").ok();
-            await().atMost(SOON)
-                    .until(() -> TestNetwork.address(other).contains("/tcp/"));
+            await().atMost(SOON).until(() -> TestNetwork.address(other).contains("/tcp/"));
             String address = TestNetwork.address(other).replace("127.0.0.1", TwoSites.address(1));
             Path packet = Files.write(temp.resolve("packet"), answer(address));
             String send = "cat " + packet + " > /dev/udp/" + TwoSites.address(0) + "/5353";

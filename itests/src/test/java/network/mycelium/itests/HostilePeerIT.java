@@ -223,8 +223,7 @@ class HostilePeerIT {
             for (HostilePeer peer : peers.subList(0, peers.size() / 2)) {
                 peer.close();
             }
-            await().atMost(SOON)
-                    .until(() -> late.connect(victim.address).isOpen());
+            await().atMost(SOON).until(() -> late.connect(victim.address).isOpen());
         } finally {
             for (HostilePeer peer : peers) {
                 peer.close();

@@ -187,7 +187,7 @@ class HttpIT {
                         "# TYPE mycelium_store_bytes gauge");
         assertThat(Exposition.problems("# HELP a A.\n# TYPE a counter\na 1\na 1\nb{c=\"d} 2\n"))
                 .hasSize(3);
-        }
+    }
 
     /// A bundle that does not report its metrics within a second is left out.
     private static HttpResponse<String> metrics() {

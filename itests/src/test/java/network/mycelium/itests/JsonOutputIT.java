@@ -233,7 +233,8 @@ class JsonOutputIT {
         Path file = Files.writeString(folder.resolve("notes.txt"), "notes");
         String cid = founder.send("ipfs", "add", file.toString()).ok().out().replaceAll("(?s).*?(baf\\w+).*", "$1");
         founder.send("spore", "put", "app/limit", "20").ok();
-        founder.send("trust", "report", "node1", "accuracy", "wrong", "sent other bytes").ok();
+        founder.send("trust", "report", "node1", "accuracy", "wrong", "sent other bytes")
+                .ok();
         await().atMost(TestNetwork.SOON)
                 .until(() -> founder.send("bft", "status").out().contains("votes"));
         // It stays open to the vote.

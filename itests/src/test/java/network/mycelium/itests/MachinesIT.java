@@ -211,8 +211,7 @@ class MachinesIT {
         int client = (holder + 1) % 3;
         NodeProcess founder = network.nodes.getFirst();
         network.nodes.get(client).send("component", "load", "containers").ok();
-        try (Socket socket =
-                await().atMost(SOON).until(() -> connect(client, counter), Socket::isConnected)) {
+        try (Socket socket = await().atMost(SOON).until(() -> connect(client, counter), Socket::isConnected)) {
             socket.setSoTimeout(60_000);
             assertThat(count(socket, 1)).containsExactly(1);
             // Round the three, so also to the client's node and away from it.

@@ -145,7 +145,8 @@ class NetworkOrdersIT {
                 .contains("component:load takes standard");
         awaitOffered(standard, "weather");
         TestNetwork.awaitAlive(standard, "founder");
-        founder.send("network", "on", "standard", "component", "load", "weather").ok();
+        founder.send("network", "on", "standard", "component", "load", "weather")
+                .ok();
         assertThat(versions(standard)).containsExactly("1.0.0");
         assertThat(standard.send("network", "on", "founder", "node", "stop").err())
                 .contains("node:stop takes full");
@@ -203,7 +204,8 @@ class NetworkOrdersIT {
             for (NodeProcess other : left) {
                 String id = peer(other);
                 await("a connection to each member that is left")
-                        .until(() -> other == node || node.send("p2p", "peers").ok().out().contains(id));
+                        .until(() -> other == node
+                                || node.send("p2p", "peers").ok().out().contains(id));
             }
             node.send("component", "load", "spare").ok();
         }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("network")
 class PartitionIT {
     private static final int NODES = 5;
-    
+
     private static final Duration NOTICED = SOON.multipliedBy(2);
 
     @TempDir

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("consensus")
 class ServiceSporeIT {
-    
 
     @TempDir
     Path temp;
@@ -83,7 +82,8 @@ class ServiceSporeIT {
             });
 
             all.get(1).kill();
-            await().atMost(SOON).untilAsserted(() -> assertThat(serving(founder)).containsExactly("node2"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(serving(founder)).containsExactly("node2"));
 
             all.get(2).send("component", "unload", "almanac").ok();
             await().atMost(SOON)

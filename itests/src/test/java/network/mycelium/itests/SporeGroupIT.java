@@ -202,7 +202,9 @@ class SporeGroupIT {
                         .filteredOn(row -> row.getBoolean("alive"))
                         .hasSize(1));
         // A leader steps down only after an election timeout without a majority.
-        await().atMost(SOON).untilAsserted(() -> assertThat(operator.send("node", "health").err()).contains("spore force"));
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(operator.send("node", "health").err()).contains("spore force"));
         operator.send("spore", "force").ok();
         awaitValue(operator, "after a death");
         awaitPut(operator, "forced");

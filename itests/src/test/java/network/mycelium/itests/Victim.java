@@ -29,7 +29,7 @@ import org.json.JSONObject;
 final class Victim implements AutoCloseable {
     private static final String PING = "/ipfs/ping/1.0.0";
     private static final Duration PATIENCE = TestNetwork.SOON;
-    
+
     final NodeProcess node;
     final Multiaddr address;
     final Swarm honest = swarm();

@@ -32,22 +32,25 @@ class FencesTest {
     Path temp;
 
     private static QuorumFencing fencing(TestNodes.Node node) {
-        return new QuorumFencing(Key.of(TestNodes.peer(node.number)), new QuorumFencing.Source() {
-            @Override
-            public Optional<Ledger> ledger() {
-                return node.engine.part().map(part -> part.ledger());
-            }
+        return new QuorumFencing(
+                Key.of(TestNodes.peer(node.number)),
+                new QuorumFencing.Source() {
+                    @Override
+                    public Optional<Ledger> ledger() {
+                        return node.engine.part().map(part -> part.ledger());
+                    }
 
-            @Override
-            public String why() {
-                return node.engine.why();
-            }
+                    @Override
+                    public String why() {
+                        return node.engine.why();
+                    }
 
-            @Override
-            public CompletableFuture<Outcome> submit(Operation operation) {
-                return node.engine.submit(operation);
-            }
-        }, () -> FenceTerm.DEFAULT);
+                    @Override
+                    public CompletableFuture<Outcome> submit(Operation operation) {
+                        return node.engine.submit(operation);
+                    }
+                },
+                () -> FenceTerm.DEFAULT);
     }
 
     private static Grant acquire(QuorumFencing fencing) {

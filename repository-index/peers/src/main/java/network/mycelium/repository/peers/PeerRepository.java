@@ -308,7 +308,9 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     @Override
     public boolean mayHave(BundleRef bundle) {
         // Not `followed`: an index lists its bundles a moment before it counts as followed.
-        return bundle.publisher().flatMap(key -> statements.find(ApprovedIndex.KIND, key)).isPresent()
+        return bundle.publisher()
+                        .flatMap(key -> statements.find(ApprovedIndex.KIND, key))
+                        .isPresent()
                 && !host.connections().isEmpty();
     }
 

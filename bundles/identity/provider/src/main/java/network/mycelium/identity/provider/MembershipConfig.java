@@ -15,7 +15,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     int MAX_DEAD = 3600;
 
     @AttributeDefinition(
-            description = "Milliseconds between two heartbeats to a neighbour; must be equal on all members; 500 to 10000",
+            description =
+                    "Milliseconds between two heartbeats to a neighbour; must be equal on all members; 500 to 10000",
             min = "" + MIN_HEARTBEAT,
             max = "" + MAX_HEARTBEAT)
     int heartbeat_millis() default 1000;

@@ -60,7 +60,11 @@ public final class NodeFencing implements Fencing, BackupSource {
     private volatile List<FencingAuthority> authorities = List.of();
 
     @Activate
-    public NodeFencing(BundleContext context, @Reference Host host, @Reference NetworkIdentity identity, @Reference FenceTerm term) {
+    public NodeFencing(
+            BundleContext context,
+            @Reference Host host,
+            @Reference NetworkIdentity identity,
+            @Reference FenceTerm term) {
         this.self = host.id();
         this.identity = identity;
         Path state = Path.of(context.getProperty("mycelium.home"), "state");

@@ -60,7 +60,11 @@ public final class PrimaryFencing implements FencingAuthority {
     volatile Fencing fencing;
 
     @Activate
-    public PrimaryFencing(@Reference Host host, @Reference Coordination store, @Reference PrimarySpore spore, @Reference FenceTerm terms) {
+    public PrimaryFencing(
+            @Reference Host host,
+            @Reference Coordination store,
+            @Reference PrimarySpore spore,
+            @Reference FenceTerm terms) {
         this(store, host.id().toString(), spore::epoch, terms);
     }
 

@@ -65,7 +65,8 @@ class MemberConnectionsTest {
             default -> throw new UnsupportedOperationException(method);
         });
         var asked = new AtomicInteger();
-        var presence = new SwimPresence(host, List::of, Keys.envelopes(1), null, folder, Instant::now, () -> Timing.DEFAULT);
+        var presence =
+                new SwimPresence(host, List::of, Keys.envelopes(1), null, folder, Instant::now, () -> Timing.DEFAULT);
         try (var connections = new MemberConnections(
                 host,
                 () -> {
