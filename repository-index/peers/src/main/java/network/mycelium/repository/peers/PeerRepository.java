@@ -308,9 +308,8 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     @Override
     public boolean mayHave(BundleRef bundle) {
         // Not `followed`: an index lists its bundles a moment before it counts as followed.
-        return bundle.publisher()
-                        .flatMap(key -> statements.find(ApprovedIndex.KIND, key))
-                        .isPresent()
+        return statements.of(ApprovedIndex.KIND).stream()
+                        .anyMatch(approval -> bundle.publisher().equals(Optional.of(approval.key())))
                 && !host.connections().isEmpty();
     }
 
