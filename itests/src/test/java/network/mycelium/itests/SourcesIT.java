@@ -81,7 +81,10 @@ class SourcesIT {
 
             assertThat(operator.metric("mycelium_maven_conversions_total")).isEqualTo(1);
             assertThat(operator.send("node", "health").out()).contains("local repository");
-            assertThat(operator.send("component", "info", "maven").ok().out()).contains("maven settings");
+            assertThat(operator.send("component", "info", "maven", "--page")
+                            .ok()
+                            .out())
+                    .contains("maven settings");
             assertThat(rows(operator, "maven", "dependencies", "org.apache.commons:commons-text:1.13.0"))
                     .extracting(row -> row.getString("bundle"))
                     .containsExactly("org.apache.commons.text", "org.apache.commons.lang3");

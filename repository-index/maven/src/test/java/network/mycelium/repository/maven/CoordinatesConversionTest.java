@@ -110,23 +110,12 @@ class CoordinatesConversionTest {
                 .hasMessageContaining("does not match its checksum");
     }
 
-    private void deploySnapshot(String timestamp, int build) throws IOException {
-        String stem = "app/1.0-SNAPSHOT/app-1.0-" + timestamp + "-" + build;
-        String component = "mycelium.component;mycelium.component=app;version:Version=1.0.0.SNAPSHOT";
-        maven.put(stem + ".jar", bundle("app", "1.0.0.SNAPSHOT", "Provide-Capability", component));
-        maven.put(stem + ".pom", pom("app", "1.0-SNAPSHOT"));
-        maven.put("app/1.0-SNAPSHOT/maven-metadata.xml", """
-                <metadata><versioning><snapshot><timestamp>%s</timestamp><buildNumber>%d</buildNumber></snapshot>
-                <lastUpdated>%s</lastUpdated></versioning></metadata>
-                """.formatted(timestamp, build, timestamp.replace(".", "")));
-    }
-
     @Test
     void each_deployed_snapshot_is_a_version_of_its_own() throws Exception {
-        deploySnapshot("20260101.120000", 9);
+        maven.deploySnapshot("20260101.120000", 9);
         assertThat(byId(maven.convert("mvn:org.example/app/1.0-SNAPSHOT")))
                 .containsOnlyKeys("app 1.0.0.SNAPSHOT-20260101-120000-00009");
-        deploySnapshot("20260101.120005", 10);
+        maven.deploySnapshot("20260101.120005", 10);
         String version = "1.0.0.SNAPSHOT-20260101-120005-00010";
         assertThat(headers(maven.convert("mvn:org.example/app/1.0-SNAPSHOT"), "app " + version)
                         .get("Provide-Capability"))

@@ -78,6 +78,20 @@ class FeatureConversionTest {
     }
 
     @Test
+    void a_feature_gets_a_new_version_with_each_build_of_a_snapshot_in_it() throws Exception {
+        String source = file("""
+                <feature name="f" version="1"><bundle>mvn:org.example/app/1.0-SNAPSHOT</bundle></feature>""");
+        for (int build = 1; build <= 2; build++) {
+            maven.deploySnapshot("20260101.12000" + build, build);
+            String stamp = "1.0.0.SNAPSHOT-20260101-12000%d-0000%<d".formatted(build);
+            assertThat(byId(maven.convert(source)).keySet())
+                    .satisfiesExactly(
+                            app -> assertThat(app).isEqualTo("app " + stamp),
+                            feature -> assertThat(feature).startsWith("feature.f " + stamp));
+        }
+    }
+
+    @Test
     void only_the_chosen_features_are_converted() throws Exception {
         maven.put("all/1/all-1-features.xml", xml("""
                 <feature name="one" version="1"><bundle>mvn:org.example/a/1</bundle></feature>

@@ -107,6 +107,17 @@ final class MavenFixture {
         return put(stem + ".jar", jar);
     }
 
+    void deploySnapshot(String timestamp, int build) throws IOException {
+        String stem = "app/1.0-SNAPSHOT/app-1.0-" + timestamp + "-" + build;
+        String component = "mycelium.component;mycelium.component=app;version:Version=1.0.0.SNAPSHOT";
+        put(stem + ".jar", bundle("app", "1.0.0.SNAPSHOT", "Provide-Capability", component));
+        put(stem + ".pom", pom("app", "1.0-SNAPSHOT"));
+        put("app/1.0-SNAPSHOT/maven-metadata.xml", """
+                <metadata><versioning><snapshot><timestamp>%s</timestamp><buildNumber>%d</buildNumber></snapshot>
+                <lastUpdated>%s</lastUpdated></versioning></metadata>
+                """.formatted(timestamp, build, timestamp.replace(".", "")));
+    }
+
     Path put(String path, String text) throws IOException {
         return put(path, text.getBytes(StandardCharsets.UTF_8));
     }

@@ -181,13 +181,12 @@ public final class MavenSettings {
     /// Servers such as GitLab take their token as an HTTP header.
     private static Map<String, String> headers(Server server) {
         Map<String, String> headers = new HashMap<>();
-        if (server.getConfiguration() instanceof Xpp3Dom configuration
-                && configuration.getChild("httpHeaders") instanceof Xpp3Dom list) {
-            for (Xpp3Dom header : list.getChildren("property")) {
-                if (header.getChild("name") instanceof Xpp3Dom name
-                        && header.getChild("value") instanceof Xpp3Dom value) {
-                    headers.put(name.getValue(), Objects.toString(value.getValue(), ""));
-                }
+        Xpp3Dom list = server.getConfiguration() instanceof Xpp3Dom all ? all.getChild("httpHeaders") : null;
+        for (Xpp3Dom header : list == null ? new Xpp3Dom[0] : list.getChildren("property")) {
+            Xpp3Dom name = header.getChild("name");
+            Xpp3Dom value = header.getChild("value");
+            if (name != null && value != null) {
+                headers.put(name.getValue(), Objects.toString(value.getValue(), ""));
             }
         }
         return headers;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
@@ -28,6 +29,7 @@ import network.mycelium.repository.provider.source.UrlReader;
 /// that need a [network.mycelium.repository.SourceConverter].
 public final class SourceCollector {
     private static final Pattern COORDINATES = Pattern.compile("(mvn|wrap):.*|[\\w.-]+(:[^/:]*){2,4}");
+    private static final Pattern WRAPPED_PATH = Pattern.compile("wrap:(?:file:(?!/))?([^:$]+)(|\\$.*)");
 
     private final UrlReader reader;
     private final Function<String, Path> paths;
@@ -42,6 +44,11 @@ public final class SourceCollector {
     }
 
     public void add(String source) throws RepositoryException {
+        Matcher wrappedPath = WRAPPED_PATH.matcher(source);
+        if (wrappedPath.matches()) {
+            foreign.add("wrap:" + paths.apply(wrappedPath.group(1)) + wrappedPath.group(2));
+            return;
+        }
         if (COORDINATES.matcher(source).matches() && !Files.exists(paths.apply(source))) {
             foreign.add(source);
             return;

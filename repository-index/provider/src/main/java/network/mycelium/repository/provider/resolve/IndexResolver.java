@@ -164,6 +164,10 @@ public final class IndexResolver {
                     others.add((version == null ? "one" : version) + " from " + Requirements.name(c.getResource()));
                 }
             }
+            if (others.isEmpty() && name.startsWith("osgi.serviceloader.")) {
+                return "nothing offers it. Publish a ServiceLoader mediator, such as"
+                        + " mvn:org.apache.aries.spifly/org.apache.aries.spifly.dynamic.bundle/1.3.7";
+            }
             return others.isEmpty() ? "nothing offers it" : "only these are offered: " + String.join(", ", others);
         }
 

@@ -62,6 +62,13 @@ class IndexResolverTest {
     }
 
     @Test
+    void a_missing_service_loader_mediator_is_named_by_its_coordinates() throws Exception {
+        IndexCatalog catalog = catalog(
+                user("Require-Capability", "osgi.extender;filter:=\"(osgi.extender=osgi.serviceloader.processor)\""));
+        assertThatThrownBy(() -> resolve(catalog, Set.of())).hasMessageContaining("mvn:org.apache.aries.spifly/");
+    }
+
+    @Test
     void the_highest_version_that_is_allowed_is_chosen_with_all_that_it_requires() throws Exception {
         IndexCatalog catalog = catalog(
                 user("Import-Package", "example;version=\"[1,2)\""),

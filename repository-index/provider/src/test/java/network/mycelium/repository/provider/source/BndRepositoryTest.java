@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.osgi.framework.Version;
 
 /// Repositories of OSGi Compendium 132 as bnd's own indexer writes them.
 class BndRepositoryTest {
@@ -157,8 +158,7 @@ class BndRepositoryTest {
                 .containsEntry("n", 7L)
                 .containsEntry("d", 1.5)
                 .containsEntry("s", List.of("a,b", "c"))
-                .containsEntry(
-                        "v", List.of(new org.osgi.framework.Version(1, 1, 0), new org.osgi.framework.Version(2, 0, 0)));
+                .containsEntry("v", List.of(new Version(1, 1, 0), new Version(2, 0, 0)));
     }
 
     @Test
@@ -247,11 +247,16 @@ class BndRepositoryTest {
         Files.writeString(temp.resolve("features.xml"), "<features/>");
         Files.writeString(temp.resolve("notes.txt"), "hello");
         var collector = new SourceCollector(new UrlReader(), temp::resolve);
-        for (String source : List.of("mvn:g/a/1", "g:a:1", "plain.jar", "features.xml")) {
+        for (String source : List.of("mvn:g/a/1", "g:a:1", "wrap:plain.jar$A=b:c", "plain.jar", "features.xml")) {
             collector.add(source);
         }
         assertThat(collector.foreign())
-                .containsExactly("mvn:g/a/1", "g:a:1", temp + "/plain.jar", temp + "/features.xml");
+                .containsExactly(
+                        "mvn:g/a/1",
+                        "g:a:1",
+                        "wrap:" + temp + "/plain.jar$A=b:c",
+                        temp + "/plain.jar",
+                        temp + "/features.xml");
         assertThatThrownBy(() -> collector.add("notes.txt")).hasMessageContaining("it is not a jar");
         assertThatThrownBy(() -> collector.add("missing.jar")).hasMessageContaining("missing.jar cannot be read");
     }
