@@ -75,15 +75,21 @@ class ModuleLayerTest {
         assertThatThrownBy(() -> node.load("f")).hasMessageContaining("f 1.0.0 requires host bundle core");
     }
 
-    /// Attaching needs an opened package of the JDK, which the launcher has and this JVM has not.
     @Test
-    void an_extension_of_the_framework_is_found_by_either_name_of_the_system_bundle() throws Exception {
+    void an_extension_attaches_by_either_name_of_the_system_bundle_and_stays_until_a_restart() throws Exception {
         node.publish(
                 fragment("one", "1.0.0", "system.bundle;extension:=framework").add("Export-Package", "one"),
                 fragment("two", "1.0.0", "org.apache.felix.framework;extension:=framework"),
                 TestBundle.component("a", "1.0.0").add("Import-Package", "one").add("Require-Bundle", "system.bundle"));
-        assertThat(node.bench.draft(Kind.LOAD, "a").plan().install()).containsExactly("one 1.0.0", "a 1.0.0");
-        assertThat(node.bench.draft(Kind.LOAD, "two").plan().install()).containsExactly("two 1.0.0");
+        assertThat(node.change(Kind.LOAD, "a").install()).containsExactly("one 1.0.0", "a 1.0.0");
+        assertThat(node.change(Kind.LOAD, "two").install()).containsExactly("two 1.0.0");
+        assertThat(node.bench.draft(Kind.UNLOAD, "a").plan().warnings())
+                .containsExactly("one 1.0.0 extends the framework and stays until the node restarts");
+        node.bench.change(Kind.UNLOAD, "a");
+        assertThat(node.change(Kind.LOAD, "a").install()).containsExactly("a 1.0.0");
+        node.restart();
+        node.publish(fragment("two", "2.0.0", "system.bundle;extension:=framework"));
+        assertThatThrownBy(() -> node.change(Kind.UPDATE, "two")).hasMessageContaining("restart the node");
     }
 
     @Test

@@ -240,6 +240,7 @@ class RandomGraphTest {
 
     /// Every bundle that needs a service calls it, and loads each imported class from where it is wired to.
     private static void callAll(RunningNode node) throws Exception {
+        Map<String, Set<String>> wiring = node.wiring();
         for (Bundle bundle : node.bench.installed.all().values()) {
             String id = Planner.id(bundle);
             String needs = String.valueOf(bundle.getHeaders().get("Require-Capability"));
@@ -248,7 +249,7 @@ class RandomGraphTest {
                     assertThat(node.call(id, api)).as("%s calls %s", id, api).isNotEmpty();
                 }
             }
-            for (String wire : node.wiring().get(id)) {
+            for (String wire : wiring.get(id)) {
                 if (wire.matches("osgi.wiring.package=(lib|api).*")) {
                     String[] parts = wire.split("=| from ", -1);
                     assertThat(node.source(id, parts[1])).isEqualTo(parts[2]);

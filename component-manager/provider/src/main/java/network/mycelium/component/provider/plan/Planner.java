@@ -49,13 +49,23 @@ public final class Planner {
 
     /// @param held names of components and their holders besides the wishes in the set
     public Draft draft(Change change, NodeSet set, Map<String, List<String>> held) throws ComponentException {
-        var planning = new Planning(change, spec(change), new Inventory(installed, set));
+        var planning = new Planning(change, spec(change), new Inventory(installed, withLeftovers(set)));
         return switch (change.kind()) {
             case LOAD -> planning.load();
             case UNLOAD -> planning.unload(held);
             case UPDATE -> planning.update();
             case ROLLBACK -> planning.rollback();
         };
+    }
+
+    /// An extension stays installed when no component needs it any more, and the next one may use it again.
+    private NodeSet withLeftovers(NodeSet set) {
+        Map<String, BundleRef> known = new HashMap<>(set.bundles());
+        installed.all().forEach((digest, bundle) -> known.computeIfAbsent(digest, d -> index.search(bundle.getSymbolicName()).stream()
+                .filter(ref -> ref.sha256().equals(digest))
+                .findFirst()
+                .orElse(null)));
+        return new NodeSet(set.generation(), set.components(), known, set.rejected(), set.links(), set.earlier());
     }
 
     private static ComponentSpec spec(Change change) throws ComponentException {
