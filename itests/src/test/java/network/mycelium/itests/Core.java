@@ -137,7 +137,8 @@ final class Core implements AutoCloseable {
 
     <T> T service(Class<T> type) throws InterruptedException {
         var tracker = new ServiceTracker<T, T>(context(), type, null);
-        tracker.open();
+        // Also services that are registered under further classes, of which the test has other copies.
+        tracker.open(true);
         try {
             T service = tracker.waitForService(60_000);
             if (service == null) {
