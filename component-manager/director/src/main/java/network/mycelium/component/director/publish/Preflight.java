@@ -32,7 +32,7 @@ public final class Preflight {
         directive
                 .rollout()
                 .filter(rollout -> directive.instance().isEmpty())
-                .ifPresent(rollout -> addUnlessRunning(directive, rollout.from(), living, all));
+                .ifPresent(rollout -> addUnlessRunning(directive, rollout.from(), living, available, all));
         return all;
     }
 
@@ -101,13 +101,17 @@ public final class Preflight {
     }
 
     private static void addUnlessRunning(
-            Directive directive, String from, Collection<LiveMember> living, List<String> all) {
+            Directive directive, String from, Collection<LiveMember> living, AvailableVersions available, List<String> all) {
         Map<String, Integer> nodes = new TreeMap<>();
         living.forEach(one -> one.state().running().stream()
                 .filter(r ->
                         r.component().equals(directive.component()) && r.state().equals(NodeState.ACTIVE))
                 .map(Running::version)
                 .forEach(version -> nodes.merge(version, 1, Integer::sum)));
+        if (nodes.isEmpty() && available.bundles().containsKey(directive.component())) {
+            // Members do not report the libraries that their components use.
+            return;
+        }
         if (nodes.isEmpty()) {
             all.add("Nobody runs %s, so there is nothing to change from %s; direct it without --from."
                     .formatted(directive.component(), from));

@@ -52,6 +52,7 @@ class PreflightTest {
         assertThat(to("weather", "[1,3)", "")).isEmpty();
         assertThat(to("weather", "2.0.0", "1.0.0")).isEmpty();
         assertThat(to("org.library", "3.1.0", "")).isEmpty();
+        assertThat(to("org.library", "3.1.0", "3.0.0")).isEmpty();
         assertThat(to("anything", "", 0, Selector.EVERY, "")).as("what ends").isEmpty();
     }
 
