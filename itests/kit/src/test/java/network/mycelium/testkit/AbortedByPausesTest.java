@@ -1,24 +1,15 @@
 package network.mycelium.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.opentest4j.TestAbortedException;
 
+@SuppressWarnings("deprecation")
 class AbortedByPausesTest {
-    private final AssertionError failure = new AssertionError("it has no lease");
-
     @Test
-    void a_failure_counts_if_the_machine_went_on() {
-        assertThat(AbortedByPauses.judged(failure, Duration.ofMillis(300))).isSameAs(failure);
-    }
-
-    @Test
-    void it_does_not_if_the_machine_stood_still_for_as_long_as_a_lease() {
-        assertThat(AbortedByPauses.judged(failure, Duration.ofSeconds(4)))
-                .isInstanceOf(TestAbortedException.class)
-                .hasMessageContaining("4000 ms")
-                .hasCause(failure);
+    void a_failure_stays_a_failure() {
+        var failure = new AssertionError("two holders");
+        assertThatThrownBy(() -> new AbortedByPauses().handleTestExecutionException(null, failure))
+                .isSameAs(failure);
     }
 }
