@@ -1,6 +1,9 @@
 package network.mycelium.testing;
 
+import java.util.Arrays;
 import java.util.function.LongConsumer;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /// Seeds and round counts of randomized tests. Every run uses the same seeds unless a system property is set:
 ///
@@ -66,11 +69,18 @@ public final class Seeds {
     }
 
     private static String replay(long seed) {
-        String test = StackWalker.getInstance()
-                .walk(frames -> frames.map(frame -> frame.getClassName().replaceAll(".*\\.|\\$.*", ""))
-                        .filter(name -> name.endsWith("Test") || name.endsWith("IT"))
-                        .findFirst())
+        // The outermost frame of a test class is the test method, unless the seed is taken while setting up.
+        String test = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> frame.getClassName().matches(".*(Test|IT)"))
+                        .reduce((_, outer) -> outer))
+                .map(frame -> frame.getDeclaringClass().getSimpleName() + (isTest(frame) ? "#" + frame.getMethodName() : ""))
                 .orElse("CLASS");
         return "replay with ./mycelium test %s -Dseed=%d".formatted(test, seed);
+    }
+
+    private static boolean isTest(StackWalker.StackFrame frame) {
+        return Arrays.stream(frame.getDeclaringClass().getDeclaredMethods())
+                .filter(method -> method.getName().equals(frame.getMethodName()))
+                .anyMatch(method -> AnnotationSupport.isAnnotated(method, Testable.class));
     }
 }

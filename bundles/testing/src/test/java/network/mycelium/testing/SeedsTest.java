@@ -53,7 +53,8 @@ class SeedsTest {
     @Test
     void a_seed_that_fails_comes_with_the_command_that_replays_it() {
         assertThatThrownBy(() -> Seeds.each(10, seed -> assertThat(seed).isLessThan(4)))
-                .hasMessageEndingWith("replay with ./mycelium test SeedsTest -Dseed=4");
+                .hasMessageEndingWith("replay with ./mycelium test SeedsTest#"
+ + "a_seed_that_fails_comes_with_the_command_that_replays_it -Dseed=4");
     }
 
     @Test

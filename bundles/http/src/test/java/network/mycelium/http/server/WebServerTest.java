@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients who mean harm, or none: each is cut off alone, and others are served meanwhile.
-@Tag("slow")
+
 class WebServerTest {
     private static final int CONNECTIONS = 24;
 
@@ -69,6 +69,7 @@ class WebServerTest {
     }
 
     @Test
+    @Tag("slow")
     void a_body_that_does_not_come_is_not_waited_for() throws Exception {
         try (Socket slow = web.connect("POST /api/v1/test/change" + head
                 + "Content-Type: application/json\r\nContent-Length: 20\r\n\r\n{\"words")) {

@@ -21,12 +21,11 @@ import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.images.trust.TestSigner;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Images go in and out by tools that others wrote.
-@Tag("slow")
+
 class PushAndPullTest {
     private static final long QUOTA = 1L << 30;
 

@@ -10,12 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.bft.core.simplex.SimplexConfig;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Validators with real threads, logs and signatures.
-@Tag("slow")
+
 class ValidatorTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     /// A journal this small is soon replaced by a snapshot, and blocks are soon gone.

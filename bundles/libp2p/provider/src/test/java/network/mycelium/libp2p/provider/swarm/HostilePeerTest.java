@@ -23,13 +23,12 @@ import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.protocols.Perf;
 import network.mycelium.libp2p.provider.protocols.Ping;
 import network.mycelium.testing.Seeds;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Peers and networks that break the rules: the node gives everything back and serves the others.
 @Timeout(300)
-@Tag("slow")
+
 class HostilePeerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

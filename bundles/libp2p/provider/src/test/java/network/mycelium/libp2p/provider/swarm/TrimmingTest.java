@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Which connections go when there are too many, and who may have how many.
 @Timeout(300)
-@Tag("slow")
+
 class TrimmingTest {
     private static HostilePeer from(Swarm swarm, int address) throws Exception {
         return HostilePeer.dial(
@@ -113,6 +113,7 @@ class TrimmingTest {
     }
 
     @Test
+    @Tag("slow")
     void a_connection_on_which_the_peer_opens_no_more_streams_ends_when_there_are_none() throws Exception {
         Settings lively =
                 new TestSettings().heartbeat(java.time.Duration.ofMillis(100)).build();
