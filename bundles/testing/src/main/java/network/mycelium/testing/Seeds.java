@@ -73,7 +73,8 @@ public final class Seeds {
         String test = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.filter(frame -> frame.getClassName().matches(".*(Test|IT)"))
                         .reduce((_, outer) -> outer))
-                .map(frame -> frame.getDeclaringClass().getSimpleName() + (isTest(frame) ? "#" + frame.getMethodName() : ""))
+                .map(frame ->
+                        frame.getDeclaringClass().getSimpleName() + (isTest(frame) ? "#" + frame.getMethodName() : ""))
                 .orElse("CLASS");
         return "replay with ./mycelium test %s -Dseed=%d".formatted(test, seed);
     }

@@ -54,7 +54,7 @@ class SeedsTest {
     void a_seed_that_fails_comes_with_the_command_that_replays_it() {
         assertThatThrownBy(() -> Seeds.each(10, seed -> assertThat(seed).isLessThan(4)))
                 .hasMessageEndingWith("replay with ./mycelium test SeedsTest#"
- + "a_seed_that_fails_comes_with_the_command_that_replays_it -Dseed=4");
+                        + "a_seed_that_fails_comes_with_the_command_that_replays_it -Dseed=4");
     }
 
     @Test

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// Peers and networks that break the rules: the node gives everything back and serves the others.
 @Timeout(300)
-
 class HostilePeerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// Which connections go when there are too many, and who may have how many.
 @Timeout(300)
-
 class TrimmingTest {
     private static HostilePeer from(Swarm swarm, int address) throws Exception {
         return HostilePeer.dial(
