@@ -3,8 +3,10 @@ package network.mycelium.testkit;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/// How long this machine stood still while a test measured something. Nobody gets anything done then, so that time does
-/// not count where something must be done soon.
+/// How long this machine stood still while a test measured something.
+///
+/// @deprecated Assert on counts, or hand in a clock: a test that asserts on speed fails by chance.
+@Deprecated
 public final class Pauses implements AutoCloseable {
     private static final long TICK = Duration.ofMillis(10).toNanos();
 

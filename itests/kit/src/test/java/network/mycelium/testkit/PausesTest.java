@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation")
 class PausesTest {
     @Test
     void what_lies_between_two_looks_beyond_what_is_usual_is_a_pause() {

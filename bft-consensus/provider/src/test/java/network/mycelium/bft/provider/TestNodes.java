@@ -51,6 +51,9 @@ final class TestNodes implements AutoCloseable {
     private final Map<Hash, Document<Statement>> said = new LinkedHashMap<>();
     private int sequence;
 
+    /// The term of fences on all nodes.
+    volatile Duration term = FenceTerm.DEFAULT;
+
     TestNodes(Path folder) {
         this.folder = folder;
     }
@@ -84,7 +87,7 @@ final class TestNodes implements AutoCloseable {
                             judge,
                             lies,
                             new Engine.Admitted(peer -> true, peer -> true),
-                            () -> FenceTerm.DEFAULT,
+                            () -> term,
                             part -> {})
                     .start();
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
@@ -14,20 +15,20 @@ import network.mycelium.component.fence.FencingException;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.provider.client.TestClients;
 import network.mycelium.spores.provider.raft.TestGroup;
-import network.mycelium.testkit.AbortedByPauses;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Fences of a real group of one, asked for by two nodes.
-@ExtendWith(AbortedByPauses.class)
-@Tag("slow")
+
 class PrimaryFencingTest {
-    private static final Duration TERM = Duration.ofSeconds(3);
+    /// For a fence that must hold: it outlasts the test, however long the machine stalls.
+    private static final Duration LONG = Duration.ofHours(1);
+    /// For a fence or a quiet period that must end.
+    private static final Duration SHORT = Duration.ofSeconds(1);
+
     private static final Duration SOON = Duration.ofSeconds(90);
 
     @TempDir
@@ -37,14 +38,18 @@ class PrimaryFencingTest {
     private Coordination store;
     private PrimaryFencing one;
     private PrimaryFencing other;
+    /// Has the short term, so it is the one that begins epochs.
+    private PrimaryFencing brief;
+
     private long groupEpoch = 1;
 
     @BeforeEach
     void start() throws Exception {
         group = new TestGroup(folder, 1);
-        store = TestClients.on(group, 1);
+        store = TestClients.on(group, 1).within(SOON);
         one = node("one");
         other = node("other");
+        brief = new PrimaryFencing(store, "brief", () -> groupEpoch, () -> SHORT);
     }
 
     @AfterEach
@@ -53,16 +58,25 @@ class PrimaryFencingTest {
     }
 
     private PrimaryFencing node(String name) {
-        return new PrimaryFencing(store, name, () -> groupEpoch, () -> TERM);
+        return new PrimaryFencing(store, name, () -> groupEpoch, () -> LONG);
     }
 
     private static Grant await(PrimaryFencing node, String name) {
         var grant = new AtomicReference<Grant>();
-        Awaitility.await().atMost(SOON).ignoreExceptions().until(() -> {
-            grant.set(node.acquire(name));
-            return true;
-        });
+        Awaitility.await()
+                .atMost(SOON)
+                .ignoreExceptionsInstanceOf(FencingException.class)
+                .until(() -> {
+                    grant.set(node.acquire(name));
+                    return true;
+                });
         return grant.get();
+    }
+
+    /// The first fence of a node with the long term, after the quiet period.
+    private Grant first(String name) throws FencingException {
+        await(brief, "quiet period");
+        return one.acquire(name);
     }
 
     private static Fencing seen(long epoch) {
@@ -90,11 +104,16 @@ class PrimaryFencingTest {
     }
 
     @Test
+    void nothing_is_granted_in_the_first_term_of_an_epoch() {
+        assertThatThrownBy(() -> one.acquire("a")).hasMessageContaining("those before must have ended");
+        assertThatThrownBy(() -> other.acquire("b")).hasMessageContaining("those before must have ended");
+    }
+
+    @Test
     void one_node_has_a_fence_at_a_time_and_tokens_grow() throws Exception {
         long begin = System.nanoTime();
-        assertThatThrownBy(() -> one.acquire("a")).hasMessageContaining("those before must have ended");
-        Grant first = await(one, "a");
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(TERM);
+        Grant first = first("a");
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(SHORT);
         assertThatThrownBy(() -> other.acquire("a"))
                 .isInstanceOfSatisfying(
                         FencingException.class, e -> assertThat(e.kind()).isEqualTo(FencingException.Kind.HELD))
@@ -110,53 +129,65 @@ class PrimaryFencingTest {
 
     @Test
     void a_fence_that_is_renewed_no_more_is_free_after_a_term() throws Exception {
-        Grant lost = await(one, "a");
-        long begin = System.nanoTime();
+        first("b");
+        // By the holder's own clock, the term begins before its request.
+        var asked = new AtomicLong();
+        Grant lost = Awaitility.await()
+                .atMost(SOON)
+                .ignoreExceptionsInstanceOf(FencingException.class)
+                .until(
+                        () -> {
+                            asked.set(System.nanoTime());
+                            return brief.acquire("a");
+                        },
+                        _ -> true);
         Grant next = await(other, "a");
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(TERM.dividedBy(2));
-        assertThat(one.renew(lost)).isFalse();
-        one.release(lost);
+        assertThat(Duration.ofNanos(System.nanoTime() - asked.get())).isGreaterThanOrEqualTo(SHORT);
+        assertThat(next.token()).isGreaterThan(lost.token());
+        assertThat(brief.renew(lost)).isFalse();
+        brief.release(lost);
         assertThat(other.renew(next)).isTrue();
     }
 
     @Test
     void a_later_epoch_begins_after_a_forced_group_and_where_a_greater_one_was_seen() throws Exception {
-        Grant first = await(one, "a");
+        Grant first = first("a");
         assertThat(first.epoch()).isEqualTo(1);
         groupEpoch = 2;
         var second = new AtomicReference<Grant>();
         Awaitility.await().atMost(SOON).until(() -> {
             assertThat(one.renew(first)).as("who holds one keeps it").isTrue();
             try {
-                second.set(other.acquire("b"));
+                second.set(brief.acquire("b"));
             } catch (FencingException e) {
                 return false;
             }
             return true;
         });
         assertThat(second.get().epoch()).isEqualTo(2);
-        one.fencing = seen(40);
-        Grant third = await(one, "c");
+        brief.fencing = seen(40);
+        await(brief, "c");
+        Grant third = one.acquire("d");
         assertThat(third.epoch()).isEqualTo(40);
         assertThat(one.epoch()).isEqualTo(40);
     }
 
     @Test
     void a_new_version_of_the_component_goes_on_with_a_fence() throws Exception {
-        Grant grant = await(one, "a");
+        Grant grant = first("a");
         PrimaryFencing next = node("one");
         assertThat(next.renew(grant)).isTrue();
         assertThat(node("other").renew(grant)).as("nobody else does").isFalse();
         assertThatThrownBy(() -> other.acquire("a")).hasMessageContaining("held by one");
         next.release(grant);
-        await(other, "a");
+        assertThat(other.acquire("a").token()).isGreaterThan(grant.token());
     }
 
     @Test
     void without_a_group_nobody_has_a_fence_and_none_is_said_to_be_lost() throws Exception {
-        Grant grant = await(one, "a");
+        Grant grant = first("a");
         group.kill(1);
-        var alone = new PrimaryFencing(store.within(Duration.ofMillis(100)), "one", () -> 1, () -> TERM);
+        var alone = new PrimaryFencing(store.within(Duration.ofMillis(100)), "one", () -> 1, () -> LONG);
         assertThatThrownBy(() -> alone.acquire("b"))
                 .isInstanceOfSatisfying(
                         FencingException.class, e -> assertThat(e.kind()).isEqualTo(FencingException.Kind.UNAVAILABLE));
