@@ -38,8 +38,8 @@ class CommandReferenceIT {
             NodeProcess node = network.node("node");
             for (JSONObject command : TestNetwork.rows(node, "help")) {
                 String[] name = command.getString("command").split(":", 2);
-                // Felix's own have none.
-                if (!command.optString("summary").isEmpty()) {
+                // Felix's own have no summary; they and Gogo's are in docs/shell.md.
+                if (!command.optString("summary").isEmpty() && !name[0].equals("gogo")) {
                     scopes.computeIfAbsent(section(name[0], command), scope -> new ArrayList<>())
                             .add(entry(node, name, command));
                 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -62,5 +63,16 @@ class ArgumentsTest {
         assertThat(arguments.list("--other", "c,d")).containsExactly("c", "d");
         assertThat(arguments.pairs("--labels")).isEqualTo(Map.of("room", "cellar", "x", "1=2"));
         assertThatThrownBy(() -> arguments.pairs("--roles")).hasMessage("--roles takes KEY=VALUE, not a.");
+    }
+
+    @Test
+    void paths_start_in_the_directory_of_the_caller_and_urls_stay() {
+        var a = Arguments.parse(
+                new Object[] {"x.jar"}, 1, 1, Set.of(), Set.of(), InputStream.nullInputStream(), Path.of("/home/ada"));
+        assertThat(a.path(0)).isEqualTo(Path.of("/home/ada/x.jar"));
+        assertThat(a.path("/etc/key")).isEqualTo(Path.of("/etc/key"));
+        assertThat(a.location("seeds/a:b")).isEqualTo("/home/ada/seeds/a:b");
+        assertThat(a.location("mvn:org.example/lib/1.0")).isEqualTo("mvn:org.example/lib/1.0");
+        assertThat(a.location("https://example.org/seed")).isEqualTo("https://example.org/seed");
     }
 }

@@ -37,7 +37,8 @@ final class CommandRecord {
     }
 
     static String outcome(Optional<CommandFailure> failure) {
-        return failure.map(f -> "failed: " + f.getMessage()).orElse(DONE);
+        return failure.map(f -> "failed: " + ("".equals(f.getMessage()) ? "exit status " + f.exit() : f.getMessage()))
+                .orElse(DONE);
     }
 
     /// Before a command runs. What comes from elsewhere is not done if it cannot be put on record; who sits at the

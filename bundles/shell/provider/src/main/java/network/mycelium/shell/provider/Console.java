@@ -21,7 +21,6 @@ import network.mycelium.shell.provider.terminal.ConsoleHistory;
 import network.mycelium.shell.provider.terminal.ConsoleInput;
 import network.mycelium.shell.provider.terminal.Lines;
 import network.mycelium.shell.provider.terminal.QuickLineReader;
-import org.apache.felix.service.command.CommandSession;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
@@ -36,11 +35,11 @@ import org.osgi.framework.BundleContext;
 /// drops the line, or cancels the command that runs; Ctrl-D leaves.
 ///
 /// A line that calls a command is that call, with its words as they are; Gogo's language is for what else somebody
-/// with full access types.
+/// with full access types in the node's own shell.
 final class Console {
     private final Terminal terminal;
     private final GogoShell shell;
-    private final CommandSession session;
+    private final ConsoleScripts scripts;
     private final User user;
     private final LineReader reader;
     /// The command that runs.
@@ -48,14 +47,13 @@ final class Console {
 
     private volatile boolean gone;
 
-    Console(BundleContext context, Terminal terminal, GogoShell shell, CommandSession session, User user) {
+    Console(BundleContext context, Terminal terminal, GogoShell shell, ConsoleScripts scripts, User user) {
         this.terminal = terminal;
         this.shell = shell;
-        this.session = session;
+        this.scripts = scripts;
         this.user = user;
         this.reader = reader(context);
-        session.put(".terminal", terminal);
-        session.put(".reader", reader);
+        scripts.state().variables().putAll(Map.of(".terminal", terminal, ".reader", reader));
     }
 
     private LineReader reader(BundleContext context) {
@@ -148,9 +146,16 @@ final class Console {
         terminal.handle(Signal.INT, signal -> {
             var _ = begun.thenAccept(call -> call.cancel("Ctrl-C"));
         });
-        Call call = user.access() != Access.FULL || isCall(line)
-                ? shell.begin(CommandLine.words(line), input, terminal.output(), terminal.output(), user)
-                : shell.beginLine(scoped(line), session, terminal, user);
+        // `cd` changes where the paths of commands start.
+        var caller = new User(
+                user.name(),
+                user.key(),
+                user.access(),
+                user.origin(),
+                scripts.state().directory());
+        Call call = user.access() != Access.FULL || !user.local() || isCall(line)
+                ? shell.begin(CommandLine.words(line), input, terminal.output(), terminal.output(), caller)
+                : shell.beginLine(line, scripts, input, terminal.output(), caller);
         begun.complete(call);
         running = call;
         if (gone) {
@@ -162,14 +167,6 @@ final class Console {
     /// Commands of other bundles are made for Gogo, which evaluates what stands after them.
     private boolean isCall(String line) {
         return !Lines.isScript(line) && shell.commands().isCall(CommandLine.words(line));
-    }
-
-    /// `component list | ...` for `component:list | ...`, as on the command line outside.
-    private String scoped(String line) {
-        String[] words = line.split("\\s+", 3);
-        return words.length > 1 && shell.commands().all().containsKey(words[0] + ":" + words[1])
-                ? words[0] + ":" + line.substring(words[0].length()).stripLeading()
-                : line;
     }
 
     /// The terminal is gone. From any thread.

@@ -1,14 +1,18 @@
 package network.mycelium.shell.provider;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import network.mycelium.node.command.CommandRecorder;
@@ -20,15 +24,15 @@ import network.mycelium.shell.provider.command.CommandFailure;
 import network.mycelium.shell.provider.command.CommandGroups;
 import network.mycelium.shell.provider.command.Commands;
 import network.mycelium.shell.provider.command.Commands.Called;
+import network.mycelium.shell.provider.command.KnownCommand;
 import network.mycelium.shell.provider.command.OnDemand;
 import network.mycelium.shell.provider.command.Words;
+import network.mycelium.shell.provider.script.ScriptSession;
+import network.mycelium.shell.provider.script.ScriptSession.State;
 import network.mycelium.shell.provider.terminal.Lines;
-import network.mycelium.shell.provider.terminal.TerminalStream;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Function;
-import org.apache.felix.service.command.Job;
 import org.apache.felix.service.threadio.ThreadIO;
 import org.jline.terminal.Terminal;
 import org.osgi.framework.BundleContext;
@@ -88,10 +92,9 @@ public final class GogoShell implements Shell {
     /// @param begins is told before the first prompt
     void interact(Terminal terminal, User user, Consumer<Console> begins) throws InterruptedException {
         boot.await();
-        var shown = new TerminalStream(terminal.output());
-        try (CommandSession session = session(terminal.input(), print(shown), print(shown), user)) {
-            session.put(WHAT_IS_MISSING, (Function) (in, words) -> missing(in, words, user));
-            var console = new Console(context, terminal, this, session, user);
+        var first = new State(user.directory(), new HashMap<>());
+        try (var scripts = new ConsoleScripts(first)) {
+            var console = new Console(context, terminal, this, scripts, user);
             begins.accept(console);
             console.run();
         }
@@ -223,21 +226,25 @@ public final class GogoShell implements Shell {
     /// @return how it failed
     private Optional<CommandFailure> run(
             Called called, InputStream in, PrintStream out, PrintStream error, Consumer<Runnable> onCancel, User user) {
-        try (CommandSession session = session(in, out, error, user)) {
+        KnownCommand command = called.command();
+        try (ScriptSession session = session(in, out, error, new State(user.directory(), Map.of()), user)) {
             onCancel.accept(session::close);
-            if (!(session.get(called.command().name()) instanceof Function function)) {
-                return failed("The command " + called.command().name() + " has just gone.", null);
+            if (!(session.gogo().get(command.name()) instanceof Function function)) {
+                return failed("The command " + command.name() + " has just gone.", null);
             }
+            List<Object> arguments = new ArrayList<>(called.arguments());
             threads.setStreams(in, out, error);
             try {
-                Object result = function.execute(session, new ArrayList<>(called.arguments()));
-                if (result != null) {
-                    out.println(session.format(result, Converter.INSPECT));
-                }
+                Object result = command.scope().equals("gogo")
+                        ? session.run(function, arguments)
+                        : function.execute(session.gogo(), arguments);
+                ScriptSession.print(session.gogo(), result, out);
             } finally {
                 threads.close();
             }
-            return Optional.empty();
+            return session.status() == 0
+                    ? Optional.empty()
+                    : Optional.of(new CommandFailure(session.status(), "", null));
         } catch (CommandFailure e) {
             return Optional.of(e);
         } catch (Exception e) {
@@ -255,31 +262,39 @@ public final class GogoShell implements Shell {
     }
 
     /// Runs a line in Gogo's language. For a person with full access at this node alone.
-    Call beginLine(String line, CommandSession session, Terminal terminal, User user) {
-        return new CommandCall("line", terminal.output(), terminal.output(), abandoned)
-                .start(call -> line(line, session, call, user));
+    Call beginLine(String line, ConsoleScripts scripts, InputStream in, OutputStream out, User user) {
+        return new CommandCall("line", out, out, abandoned).start(call -> line(line, scripts, in, call, user));
     }
 
-    private int line(String line, CommandSession session, CommandCall call, User user) {
-        String text = TerminalText.line(Secrets.hide(line));
-        call.onCancel(() -> session.jobs().forEach(Job::interrupt));
-        String outcome = CommandRecord.DONE;
+    private int line(String line, ConsoleScripts scripts, InputStream in, CommandCall call, User user) {
+        // `cat` closes its input, and so does an interrupt; the console still needs it.
+        var input = new FilterInputStream(in) {
+            @Override
+            public void close() {}
+        };
+        ScriptSession session = scripts.begin(state -> session(input, call.out(), call.error(), state, user));
+        Optional<CommandFailure> failure;
+        boolean isTypo = false;
         try {
-            Object result = session.execute(line);
-            if (result != null) {
-                call.out().println(session.format(result, Converter.INSPECT));
-            }
+            Object result = session.run(line);
+            session.gogo().put("_", result);
+            ScriptSession.print(session.gogo(), result, call.out());
+            failure = session.status() == 0 ? Optional.empty() : failed("exit status " + session.status(), null);
         } catch (Exception e) {
-            if (!Lines.isScript(line) && Commands.isUnknown(e)) {
-                call.error().println(Commands.message(e));
-                return 1;
-            }
-            outcome = "failed: " + Commands.message(e);
+            session.gogo().put("exception", e);
+            isTypo = !Lines.isScript(line) && !line.contains("(") && Commands.isUnknown(e);
+            failure = failed(Commands.message(e), e);
             call.error().println(Commands.message(e));
         }
         String cancelled = call.end();
-        record.end(text, user, cancelled != null ? "cancelled: " + cancelled : outcome);
-        return outcome.equals(CommandRecord.DONE) ? 0 : 1;
+        scripts.end(session, cancelled != null);
+        if (!isTypo) {
+            record.end(
+                    TerminalText.line(Secrets.hide(line)),
+                    user,
+                    cancelled != null ? "cancelled: " + cancelled : CommandRecord.outcome(failure));
+        }
+        return failure.isEmpty() ? 0 : 1;
     }
 
     Commands commands() {
@@ -290,14 +305,57 @@ public final class GogoShell implements Shell {
         return groups;
     }
 
-    private static PrintStream print(OutputStream out) {
-        return new PrintStream(out, true, StandardCharsets.UTF_8);
+    private ScriptSession session(InputStream in, PrintStream out, PrintStream error, State state, User user) {
+        var session = new ScriptSession(processor, in, out, error, state, new ScriptHost(user));
+        session.gogo().put(WHAT_IS_MISSING, (Function) (gogo, words) -> missing(gogo, words, user));
+        return session;
     }
 
-    private CommandSession session(InputStream in, PrintStream out, PrintStream error, User user) {
-        CommandSession session = processor.createSession(in, out, error);
-        session.put("SCOPE", "component:repo:node:shell:*");
-        session.currentDir(user.directory());
-        return session;
+    /// Checks and records what a script does in its user's name.
+    private final class ScriptHost implements ScriptSession.Host {
+        private final User user;
+
+        ScriptHost(User user) {
+            this.user = user;
+        }
+
+        @Override
+        public boolean isCommand(String scope, String name) {
+            List<String> words = List.of(scope + ":" + name);
+            return commands.find(words).or(() -> commands.findLoadable(words)).isPresent();
+        }
+
+        @Override
+        public Object call(String name, List<String> arguments, Callable<Object> work) throws Exception {
+            KnownCommand command = commands.get(List.of(name)).command();
+            command.check(user);
+            awaitNeeds(new Called(command, arguments), user);
+            record.begin(command, arguments, user);
+            String outcome = "failed";
+            try {
+                Object result = work.call();
+                outcome = CommandRecord.DONE;
+                return result;
+            } catch (Exception e) {
+                outcome = "failed: " + Commands.message(e);
+                throw e;
+            } finally {
+                // An interrupt would close the file of the record.
+                boolean interrupted = Thread.interrupted();
+                record.end(command, arguments, user, outcome);
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+
+        @Override
+        public void sourced(Path file, String script) {
+            Secrets.hide(script)
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .forEach(line -> record.end(TerminalText.line(line), user, "read from " + file));
+        }
     }
 }

@@ -198,11 +198,12 @@ class ConsoleTest {
     @Test
     void what_is_typed_is_on_record_and_typos_are_not() throws Exception {
         session(OWNER, "test load password=s3cret\rtest lode\rfelix:lb | test:load\rloda\rtest echo\r\u0004");
-        assertThat(test.record).hasSize(2);
+        assertThat(test.record).hasSize(3);
         assertThat(test.record.get(0))
                 .contains("test:load password=...", "owner", "SHA256:ab/c+d", "done")
                 .doesNotContain("s3cret");
-        assertThat(test.record.get(1)).contains("felix:lb | test:load", "owner");
+        assertThat(test.record.get(1)).contains("test:load, done", "owner");
+        assertThat(test.record.get(2)).contains("felix:lb | test:load", "owner");
     }
 
     @Test

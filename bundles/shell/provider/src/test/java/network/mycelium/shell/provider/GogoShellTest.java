@@ -158,7 +158,7 @@ class GogoShellTest {
                 "felix:lb\u0000",
                 "*:lb",
                 "shell:help",
-                "lb",
+                "echo",
                 "",
                 "test:",
                 ":lb",

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandGroup;
@@ -43,6 +44,8 @@ public final class TestShell {
     private static final ThreadIOImpl THREADS = new ThreadIOImpl();
 
     static {
+        // The console handler takes System.err when it is created, and the log must not go to a command's caller.
+        Logger.getLogger("").getHandlers();
         THREADS.start();
     }
 

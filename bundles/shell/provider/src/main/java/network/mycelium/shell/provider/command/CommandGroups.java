@@ -21,9 +21,11 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.shell.provider.script.ScriptSession;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
+import org.apache.felix.service.command.Process;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceRegistration;
@@ -191,7 +193,11 @@ public final class CommandGroups {
         properties.put(KnownCommand.ACCESS, command.access().name());
         properties.put(KnownCommand.USES_KEY, command.usesKey());
         properties.put(KnownCommand.REMOTE, !command.local());
-        Function function = (session, arguments) -> answer(scope, group, command, session, arguments);
+        Function function = (session, arguments) -> ScriptSession.call(
+                session,
+                scope + ":" + command.name(),
+                arguments,
+                () -> answer(scope, group, command, session, arguments));
         return context.registerService(Function.class, function, properties);
     }
 
@@ -222,7 +228,9 @@ public final class CommandGroups {
     private static Object run(
             String scope, CommandGroup group, Command command, CommandSession session, List<Object> given)
             throws Exception {
-        PrintStream out = session.getConsole();
+        // In a script a command has streams of its own, which may be pipes or files.
+        Process process = Process.Utils.current();
+        PrintStream out = process == null ? session.getConsole() : process.out();
         if (Words.asks(given, "--help")) {
             out.println(command.summary() + "\nUsage: " + usage(scope, command));
             return null;
@@ -235,7 +243,7 @@ public final class CommandGroups {
                 command.most(),
                 flags,
                 command.valued(),
-                session.getKeyboard(),
+                process == null ? session.getKeyboard() : process.in(),
                 session.currentDir());
         Object result = group.run(command.name(), arguments, out);
         if (result != null && arguments.has("--json")) {

@@ -13,12 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mycelium.node.command.LoadableCommands;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.shell.provider.script.ScriptSession;
+import org.apache.felix.gogo.runtime.SyntaxError;
 import org.apache.felix.service.command.CommandProcessor;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
@@ -112,7 +116,7 @@ public final class Commands {
     }
 
     /// `component list` and `component:list` mean the same, and `help` is `shell:help`; no words mean that, too, and a
-    /// scope alone means help on its commands.
+    /// scope alone means help on its commands. Commands of other bundles need no scope: `lb` is `felix:lb`.
     public Optional<Called> find(List<String> words) {
         return find(all(), words);
     }
@@ -152,7 +156,22 @@ public final class Commands {
         if (one != null) {
             return Optional.of(new Called(one, rest(words, 1)));
         }
-        return isScope(all, first) ? ofScope(all, first, rest(words, 1)) : Optional.empty();
+        return isScope(all, first)
+                ? ofScope(all, first, rest(words, 1))
+                : unscoped(all, first)
+                        .filter(command -> !command.ours())
+                        .map(command -> new Called(command, rest(words, 1)));
+    }
+
+    /// The command that Gogo would call by this name.
+    static Optional<KnownCommand> unscoped(Map<String, KnownCommand> all, String name) {
+        return ScriptSession.SCOPES.stream()
+                .map(scope -> all.get(scope + ":" + name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .or(() -> all.values().stream()
+                        .filter(command -> command.name().endsWith(":" + name))
+                        .findFirst());
     }
 
     private static boolean isScope(Map<String, KnownCommand> all, String word) {
@@ -205,12 +224,19 @@ public final class Commands {
     /// What went wrong, for people: no class names where a message was written for them.
     public static String message(Throwable e) {
         Throwable cause = e;
-        while (cause instanceof InvocationTargetException && cause.getCause() != null) {
+        while ((cause instanceof InvocationTargetException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
             cause = cause.getCause();
         }
         String text = String.valueOf(cause.getMessage());
         if (text.startsWith("Command not found")) {
             return text + "; `help` lists the commands.";
+        }
+        if (text.startsWith("Cannot coerce")) {
+            return text + ". An argument is missing or names nothing that exists; see `help COMMAND`.";
+        }
+        if (cause instanceof SyntaxError) {
+            return "Syntax error: %s. Put text with special characters in single quotes.".formatted(text);
         }
         if (cause instanceof FileSystemException file) {
             return message(file);
@@ -225,7 +251,7 @@ public final class Commands {
     private static String message(FileSystemException e) {
         return switch (e) {
             case NoSuchFileException _ ->
-                e.getFile() + ": there is no such file on the machine of the node. Give its whole path.";
+                e.getFile() + ": there is no such file on the machine of the node. Check its path.";
             case AccessDeniedException _ -> e.getFile() + ": the user that the node runs as may not use it.";
             case FileAlreadyExistsException _ ->
                 e.getFile() + " is there already. Name another file, or move that one.";

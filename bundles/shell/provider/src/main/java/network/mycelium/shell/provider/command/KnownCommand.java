@@ -26,7 +26,7 @@ public record KnownCommand(
         boolean ours,
         String component) {
     /// Properties of a command's service.
-    static final String SUMMARY = "mycelium.summary";
+    public static final String SUMMARY = "mycelium.summary";
 
     /// The words that it takes, as its help shows them.
     static final String USAGE = "mycelium.usage";
