@@ -150,6 +150,7 @@ class ArchitectureIT {
                         from -> from.startsWith("network.mycelium.launcher"),
                         to -> isJdk(to)
                                         || to.startsWith("org.osgi.framework")
+                                        || to.startsWith("org.apache.felix.framework")
                                         || to.startsWith("network.mycelium.launcher")
                                         || TOOLS.contains(to)
                                 ? null

@@ -17,7 +17,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
 
 /// The bundles of a core: the folder `core/NN-name/` holds those of start level NN.
 record CoreBundles(NavigableMap<Integer, List<Path>> levels) {
-    private static final String BY_REFERENCE = "reference:";
+    static final String BY_REFERENCE = "reference:";
 
     static CoreBundles in(Path core) throws IOException, LaunchException {
         var levels = new TreeMap<Integer, List<Path>>();

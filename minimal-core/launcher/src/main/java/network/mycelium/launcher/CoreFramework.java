@@ -8,10 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,11 +17,9 @@ import java.util.concurrent.TimeoutException;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleException;
-import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.framework.launch.Framework;
-import org.osgi.framework.launch.FrameworkFactory;
 
 /// The OSGi framework with the bundles of the core in it, see [CoreBundles]. It is up when its services are there, see
 /// [CoreServices]: for a core on trial all of them, for one that has been up before those by which it can be mended.
@@ -102,15 +98,10 @@ final class CoreFramework {
     /// Boots, then blocks until the node is told to stop, or to go on with another core.
     int run() throws LaunchException, IOException {
         CoreBundles core = CoreBundles.in(this.core.resolve("core"));
-        Framework framework = ServiceLoader.load(FrameworkFactory.class)
-                .findFirst()
-                .orElseThrow(() -> new LaunchException(
-                        ExitCode.BOOT_FAILED,
-                        "No OSGi framework in " + options.dist().resolve("lib") + "."))
-                .newFramework(configuration(core.highestLevel()));
         // What a node that died left there would look like this one's.
         Files.deleteIfExists(control());
         storage.makeRoom();
+        Framework framework = FelixSetup.create(options, home, storage.folder(), core.highestLevel(), identity());
         try {
             framework.init();
             LogComponents.offer(framework);
@@ -284,29 +275,11 @@ final class CoreFramework {
         }
     }
 
-    private Map<String, String> configuration(int highestLevel) throws IOException {
-        Map<String, String> config = new HashMap<>();
-        config.put(Constants.FRAMEWORK_STORAGE, storage.folder().toString());
-        config.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(highestLevel));
-        // jdk.jfr: events of Jdbi are classes of the JDK's flight recorder.
-        config.put(Constants.FRAMEWORK_BOOTDELEGATION, "jdk.jfr,jdk.jfr.*");
-        // A bundle that would not stop stays until the node restarts; its successor may have the same name and
-        // version.
-        config.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
-        // The home is locked already; Felix's URL handlers need sun.misc.Unsafe.
-        config.put("felix.cache.locking", "false");
-        config.put("felix.service.urlhandlers", "false");
-        // With more, each resolution starts threads and waits for them, which takes longer than resolving.
-        config.put("felix.resolver.parallelism", "1");
-        // Settings are files that the shell's bundle reads; Configuration Admin keeps a copy in memory only.
-        config.put("felix.cm.pm", "memory");
-        config.put("gosh.args", "--nointeractive --noshutdown");
-        config.put("mycelium.home", home.dir().toString());
-        config.put("mycelium.core.version", CoreChoice.version(core));
-        config.put("mycelium.dist", options.dist().toString());
-        config.put("mycelium.interactive", Boolean.toString(options.interactive()));
-        config.put("mycelium.start", Long.toString(began.toEpochMilli()));
-        return config;
+    /// Framework properties that describe this run of the core.
+    private Map<String, String> identity() throws IOException {
+        return Map.of(
+                "mycelium.core.version", CoreChoice.version(core),
+                "mycelium.start", Long.toString(began.toEpochMilli()));
     }
 
     /// @return false if it was stopped before it was up: then nobody says that it has started

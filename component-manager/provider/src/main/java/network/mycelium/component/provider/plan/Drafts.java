@@ -140,7 +140,7 @@ record Drafts(Change change, Inventory now, InstalledBundles installed, BundleSt
                 if (Wires.isExtension(old)) {
                     throw new ComponentException(
                             Kind.HELD,
-                            "%s extends the framework and cannot be replaced while the node runs. Unload what uses it, restart the node, then load %s."
+                            "%s extends the framework and cannot be replaced while the node runs. Unload what uses it, stop and start the node, then load %s."
                                     .formatted(Resources.id(old), Resources.id(bundle)));
                 }
             }

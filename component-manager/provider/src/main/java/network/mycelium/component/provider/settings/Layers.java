@@ -107,8 +107,13 @@ final class Layers implements ConfigurationPlugin, SynchronousConfigurationListe
         }
     }
 
+    /// Whether it has the mark and nothing that a program has added.
     private static boolean isMarked(Dictionary<String, Object> properties) {
-        return Collections.list(properties.keys()).contains(MARK);
+        return properties.get(MARK) != null
+                && Collections.list(properties.keys()).stream()
+                        .allMatch(key -> key.equals(MARK)
+                                || key.equals(Constants.SERVICE_PID)
+                                || key.equals(ConfigurationAdmin.SERVICE_FACTORYPID));
     }
 
     private Configuration find(String pid) throws IOException, InvalidSyntaxException {

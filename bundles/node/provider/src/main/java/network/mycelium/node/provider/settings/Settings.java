@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Dictionary;
 import java.util.HashSet;
-import java.util.Hashtable;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +37,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /// The settings of this node's components: files `config/PID.conf` of the home, which people may edit at any time. They
 /// hold from this bundle's start on, before any component that has settings starts, and from some two seconds after a
-/// change on. What Configuration Admin knows of them is a copy in memory.
+/// change on. They are laid over what programs have set, see [ConfigurationStore].
 ///
 /// A line that is wrong is told in the log and by [#problems], and counts as not written; no file is ever changed for
 /// it. Threads: all methods may be called by any.
@@ -48,6 +48,7 @@ public final class Settings {
 
     private final BundleContext context;
     private final ConfigurationAdmin configurations;
+    private final ConfigurationStore store;
     private final SettingsFolder folder;
     private final SynchronousBundleListener bundles = this::changed;
     private final CountDownLatch end = new CountDownLatch(1);
@@ -66,7 +67,9 @@ public final class Settings {
     private volatile List<SettingProblem> problems = List.of();
 
     @Activate
-    public Settings(BundleContext context, @Reference ConfigurationAdmin configurations) {
+    public Settings(
+            BundleContext context, @Reference ConfigurationAdmin configurations, @Reference ConfigurationStore store) {
+        this.store = store;
         this.context = context;
         this.configurations = configurations;
         this.folder = new SettingsFolder(Path.of(context.getProperty("mycelium.home"), "config"));
@@ -81,11 +84,14 @@ public final class Settings {
         context.removeBundleListener(bundles);
     }
 
-    /// What holds, by pid.
+    /// What the files and programs have set, by pid.
     public Map<String, Map<String, Object>> all() {
         lock.lock();
         try {
-            return new TreeMap<>(applied);
+            Map<String, Map<String, Object>> all = store.all();
+            applied.forEach((pid, values) ->
+                    all.computeIfAbsent(pid, none -> new LinkedHashMap<>()).putAll(values));
+            return all;
         } finally {
             lock.unlock();
         }
@@ -156,6 +162,12 @@ public final class Settings {
         try {
             folder.edit(pid, edit);
             apply();
+            List<String> stored = changes.keySet().stream()
+                    .filter(store.all().getOrDefault(pid, Map.of())::containsKey)
+                    .toList();
+            if (!stored.isEmpty()) {
+                store.removeKeys(configuration(pid), stored);
+            }
         } finally {
             lock.unlock();
         }
@@ -260,10 +272,10 @@ public final class Settings {
         if (values.equals(applied.get(pid)) || (values.isEmpty() && !applied.containsKey(pid))) {
             return;
         }
-        Dictionary<String, Object> properties = new Hashtable<>();
+        Map<String, Object> properties = new LinkedHashMap<>();
         values.forEach((key, value) -> properties.put(key, Setting.property(value)));
         try {
-            configuration(pid).update(properties);
+            store.applyFile(configuration(pid), properties);
             applied.put(pid, values);
         } catch (IOException | IllegalArgumentException e) {
             LOG.log(Level.ERROR, SettingsFolder.name(pid) + " could not be taken over", e);
@@ -272,7 +284,7 @@ public final class Settings {
 
     private void forget(String pid) {
         try {
-            configuration(pid).delete();
+            store.removeFile(configuration(pid));
             applied.remove(pid);
         } catch (IOException e) {
             LOG.log(Level.ERROR, SettingsFolder.name(pid) + " is gone, and its settings hold on", e);

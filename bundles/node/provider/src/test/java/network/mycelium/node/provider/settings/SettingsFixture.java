@@ -84,7 +84,8 @@ public final class SettingsFixture implements AutoCloseable {
                                 a -> Stream.concat(kept.keySet().stream(), directed.keySet().stream())
                                         .distinct()
                                         .map(this::configuration)
-                                        .toArray(Configuration[]::new))));
+                                        .toArray(Configuration[]::new))),
+                new ConfigurationStore(home.resolve("state/configurations")));
     }
 
     ServiceRegistration<?> listen(ConfigurationListener component) {
@@ -106,6 +107,8 @@ public final class SettingsFixture implements AutoCloseable {
                 Map.of(
                         "getPid",
                         a -> pid,
+                        "getProperties",
+                        a -> kept.get(pid),
                         "getProcessedProperties",
                         a -> {
                             Dictionary<String, Object> all = new Hashtable<>(directed.getOrDefault(pid, Map.of()));
