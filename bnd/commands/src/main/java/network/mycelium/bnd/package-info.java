@@ -1,3 +1,4 @@
-/// What bnd does for components beside its own: [CommandCapabilities][network.mycelium.bnd.CommandCapabilities] and
-/// [ComponentDescriptions][network.mycelium.bnd.ComponentDescriptions].
+/// What bnd does for components beside its own: [CommandCapabilities][network.mycelium.bnd.CommandCapabilities],
+/// [ComponentDescriptions][network.mycelium.bnd.ComponentDescriptions] and
+/// [ApiBaseline][network.mycelium.bnd.ApiBaseline].
 package network.mycelium.bnd;
