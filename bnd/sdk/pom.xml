@@ -12,6 +12,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The same sources give the same bytes, so an unchanged bundle can be published again. -->
+    <project.build.outputTimestamp>2000-01-01T00:00:00Z</project.build.outputTimestamp>
     <mycelium.version>0.1.0</mycelium.version>
     <!-- Where tests find the nodes that they start; `mycelium sdk` says it. -->
     <mycelium.dist/>
@@ -31,7 +33,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${mycelium.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><version>${mycelium.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><version>${mycelium.version}</version><scope>test</scope></dependency>
-      <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>3.0.0</version></dependency>
+      <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>3.0.0</version><scope>provided</scope></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
     </dependencies>
   </dependencyManagement>
@@ -56,7 +58,7 @@
         <executions>
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version><useJdk>IfSame</useJdk></configuration>
+            <configuration><version>[25,)</version><useJdk>IfMatch</useJdk></configuration>
           </execution>
         </executions>
       </plugin>
@@ -69,6 +71,22 @@
           <!-- The framework uses what newer Javas warn about. -->
           <argLine>--sun-misc-unsafe-memory-access=allow</argLine>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Lists the bundles that a test on real nodes must publish with this one. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <phase>pre-integration-test</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <outputFile>target/runtime.classpath</outputFile>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>network.mycelium</excludeGroupIds>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Tests on real nodes, called *IT: by `mvn verify`, when the bundles are made. -->
@@ -100,6 +118,7 @@
 -removeheaders: Private-Package, Bnd-LastModified, Created-By, Tool
 -runee: JavaSE-25
 -plugin.commands: network.mycelium.bnd.CommandCapabilities
+-plugin.baseline: network.mycelium.bnd.ApiBaseline
               ]]></bnd>
             </configuration>
           </execution>

@@ -91,6 +91,8 @@ Nothing was changed."
   done
 
   echo "Mycelium $version is installed: $bin"
+  "$bin" train >"$there/train.log" 2>&1 </dev/null && rm "$there/train.log" \
+    || echo "Nodes boot more slowly without the AOT cache; $there/train.log says why it is missing. To retry: mycelium train"
   [ -z "$before" ] || echo "A node that runs takes it when it is started anew: mycelium node stop, mycelium up"
   [[ :$PATH: == *":$to/bin:"* ]] || echo "Your shell does not look there yet: export PATH=\"$to/bin:\$PATH\""
 }

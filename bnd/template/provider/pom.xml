@@ -3,6 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>__name__</groupId><artifactId>__name__</artifactId><version>1.0.0</version></parent>
   <artifactId>__name__.provider</artifactId>
+  <!-- `mycelium dev` publishes the libraries of scope compile and runtime with this bundle. -->
   <dependencies>
     <dependency><groupId>__name__</groupId><artifactId>__name__.api</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>

@@ -58,6 +58,8 @@ public final class CoreBench {
         try (Stream<Path> files = Files.walk(folder)) {
             long bytes = 0;
             for (Path file : files.filter(f -> Files.isRegularFile(f, LinkOption.NOFOLLOW_LINKS))
+                    // The AOT cache is created on the host and is no part of the distribution.
+                    .filter(f -> !f.endsWith("node.aot"))
                     .toList()) {
                 bytes += Files.size(file);
             }

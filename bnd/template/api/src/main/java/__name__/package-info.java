@@ -1,4 +1,4 @@
-/// What others may use of __name__.
+/// The api of __name__. After a release, raise the minor version for an addition and the major for a breaking change.
 @Export
 @Version("1.0.0")
 package __name__;

@@ -1,73 +1,133 @@
 package network.mycelium.itests;
 
+import static network.mycelium.itests.InstalledDistribution.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mycelium.itests.InstalledDistribution.Result;
+import network.mycelium.testkit.NodeProcess;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The archive that people download, as `./mycelium dist` makes it. The script tries its node itself.
-@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+/// The archive that people download, as `./mycelium dist` makes it, unpacked into a path with a space.
 @Tag("docs")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ArchiveIT {
-    @TempDir
-    Path temp;
+    private static final long MAX_BYTES = 100_000_000;
+    /// For the bill of materials, which is empty in tests.
+    private static final long RESERVED_BYTES = 1_000_000;
 
-    private static List<String> run(Map<String, String> environment, Object... command) throws Exception {
-        var builder =
-                new ProcessBuilder(Stream.of(command).map(Object::toString).toList()).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        Process process = builder.start();
-        List<String> output = process.inputReader().lines().toList();
-        assertThat(process.waitFor()).as(String.join("\n", output)).isZero();
-        return output;
+    @TempDir
+    static Path temp;
+
+    private static Path dist;
+    private static List<String> files;
+    private static long bytes;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        dist = Files.createDirectory(temp.resolve("my apps"));
+        Path archive = InstalledDistribution.dist(temp, "archive");
+        execute(Map.of(), "tar", "-xzf", archive, "-C", dist, "--strip-components", 1)
+                .ok();
+        files = files(dist, "");
+        for (String file : files) {
+            bytes += Files.size(dist.resolve(file));
+        }
     }
 
-    private static List<String> files(Path folder, String below) throws IOException {
-        try (Stream<Path> all = Files.walk(folder.resolve(below))) {
+    private static List<String> files(Path root, String below) throws IOException {
+        try (Stream<Path> all = Files.walk(root.resolve(below))) {
             return all.filter(Files::isRegularFile)
-                    .map(file -> folder.relativize(file).toString())
+                    .map(file -> root.relativize(file).toString())
                     .toList();
         }
     }
 
+    /// Java lists its flags and properties, and the launcher then finds no node.
+    private static Result settings(String javaHome) throws Exception {
+        var environment = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "MYCELIUM_JAVA_HOME",
+                javaHome,
+                "MYCELIUM_JAVA_OPTIONS",
+                "-XshowSettings:properties -XX:+PrintCommandLineFlags");
+        return execute(environment, dist.resolve("mycelium"), "--home", temp.resolve("none"), "node", "status");
+    }
+
     @Test
-    void the_archive_has_its_licences_its_parts_its_pages_and_a_java_of_its_own() throws Exception {
-        Path checkout = ForeignPeers.checkout();
-        List<String> pages = new ArrayList<>(List.of("LICENSE", "NOTICE", "README.md", "CHANGELOG.md"));
-        for (String name : List.of("pom.xml", "LICENSE", "NOTICE", "README.md", "CHANGELOG.md", "docs")) {
-            run(Map.of(), "cp", "-r", checkout.resolve(name), temp);
-        }
-        pages.addAll(files(checkout, "docs"));
-        // By a whole build this is there.
-        Files.writeString(Files.createDirectory(temp.resolve("target")).resolve("mycelium-sbom.json"), "{}");
-
-        String last = run(
-                        Map.of(
-                                "checkout", temp.toString(),
-                                "dist", Core.dist().toString(),
-                                "java_home", System.getProperty("java.home")),
-                        checkout.resolve("scripts/dist"),
-                        "archive")
-                .getLast();
-
-        String archive = last.substring(0, last.indexOf(": "));
-        String name = Path.of(archive).getFileName().toString().replace(".tgz", "/");
-        assertThat(run(Map.of(), "tar", "-tzf", archive))
-                .contains(pages.stream().map(name::concat).toArray(String[]::new))
-                .contains(name + "mycelium", name + "runtime/bin/java", name + "node.aot", name + "mycelium-sbom.json")
+    void it_has_its_licences_pages_sdk_and_runtime_but_no_aot_cache() throws Exception {
+        assertThat(files)
+                .containsAll(files(ForeignPeers.checkout(), "docs"))
+                .contains("LICENSE", "NOTICE", "README.md", "CHANGELOG.md", "mycelium-sbom.json")
+                .contains("mycelium", "runtime/bin/java", "scripts/dev", "sdk/template/pom.xml")
                 .contains(
-                        name + "share/man/man1/mycelium.1",
-                        name + "share/bash-completion/completions/mycelium",
-                        name + "share/zsh/site-functions/_mycelium",
-                        name + "share/systemd/mycelium.service");
+                        "share/man/man1/mycelium.1",
+                        "share/bash-completion/completions/mycelium",
+                        "share/zsh/site-functions/_mycelium",
+                        "share/systemd/mycelium.service")
+                .noneMatch(file -> file.startsWith("node.aot"));
+    }
+
+    @Test
+    void it_takes_at_most_100_mb() {
+        System.out.printf("installed: %.1f MB%n", bytes / 1e6);
+        assertThat(bytes + RESERVED_BYTES).isLessThanOrEqualTo(MAX_BYTES);
+    }
+
+    @Test
+    void mycelium_java_home_wins_over_the_packaged_runtime_and_java_home_does_not() throws Exception {
+        String jdk = System.getProperty("java.home");
+
+        assertThat(settings("").output()).contains("java.home = " + dist.toRealPath() + "/runtime");
+        assertThat(settings(jdk).output()).contains("java.home = " + jdk);
+    }
+
+    @Test
+    void an_invalid_mycelium_java_home_is_an_error() throws Exception {
+        Path old = Files.createDirectories(temp.resolve("java-17/bin")).getParent();
+        Files.createSymbolicLink(old.resolve("bin/java"), dist.resolve("runtime/bin/java"));
+        Files.writeString(old.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+
+        for (Path invalid : List.of(old, temp.resolve("nowhere"))) {
+            Result result = settings(invalid.toString());
+            assertThat(result.exit()).isEqualTo(1);
+            assertThat(result.output()).contains("invalid MYCELIUM_JAVA_HOME \"" + invalid + "\"");
+        }
+    }
+
+    @Test
+    void the_aot_cache_is_created_on_the_host_and_used_only_with_its_java_and_core() throws Exception {
+        assertThat(settings("").output()).doesNotContain("node.aot");
+
+        execute(Map.of(), dist.resolve("mycelium"), "train").ok();
+
+        Path cache = dist.resolve("node.aot");
+        System.out.printf("AOT cache: %.1f MB%n", Files.size(cache) / 1e6);
+        assertThat(settings("").output()).contains("node.aot");
+        assertThat(settings(System.getProperty("java.home")).output()).doesNotContain("node.aot");
+
+        Path signature = dist.resolve("core.manifest.sig");
+        byte[] signed = Files.readAllBytes(signature);
+        Files.writeString(signature, "of another core");
+        String withOtherCore = settings("").output();
+        Files.write(signature, signed);
+        assertThat(withOtherCore).doesNotContain("node.aot");
+
+        execute(Map.of(), "truncate", "--size", Files.size(cache) / 2, cache).ok();
+        try (var node = NodeProcess.launch(dist, temp.resolve("node"))) {
+            assertThat(node.awaitReady().isAlive())
+                    .as("a node boots with a truncated cache")
+                    .isTrue();
+        }
     }
 }

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +23,14 @@ class DocsIT {
 
     @Test
     void whoever_follows_a_page_sees_what_it_shows() throws Exception {
-        followAll("README.md", "docs/tutorial.md", "docs/operators.md");
+        followAll("README.md", "docs/operators.md");
+    }
+
+    @Test
+    void the_tutorial_works_from_an_installed_distribution() throws Exception {
+        try (var nodes = DocumentedNodes.installed(temp)) {
+            assertThat(nodes.follow("docs/tutorial.md")).isEmpty();
+        }
     }
 
     @Test
@@ -56,30 +61,9 @@ class DocsIT {
 
     /// @return what is not as it is shown
     private static List<String> follow(String page, Path scratch) throws Exception {
-        List<String> problems = new ArrayList<>();
-        Set<String> headings = new HashSet<>();
-        int run = 0;
-        long began = System.nanoTime();
         try (var nodes = new DocumentedNodes(scratch)) {
-            for (ConsoleBlock block : ConsoleBlock.of(ForeignPeers.checkout().resolve(page))) {
-                if (headings.add(block.heading())) {
-                    nodes.prepare(Groundwork.of(page, block.heading()));
-                }
-                if (block.isRun()) {
-                    problems.addAll(nodes.run(block));
-                    run++;
-                } else {
-                    System.out.printf(
-                            "%s line %d, \"%s\" is not run: %s%n", page, block.line(), block.heading(), block.why());
-                }
-            }
-            problems.addAll(nodes.end());
+            return nodes.follow(page);
         }
-        System.out.printf("%s: %d blocks in %.0f s%n", page, run, (System.nanoTime() - began) / 1e9);
-        if (run == 0) {
-            problems.add(page + " shows nothing that is run");
-        }
-        return problems;
     }
 
     @Test

@@ -10,12 +10,13 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,28 +36,63 @@ final class DocumentedNodes implements AutoCloseable {
             Pattern.compile("(?<=[ >])/(var/backups|etc/mycelium|media/stick|safe|usb)");
 
     private final Path scratch;
+    private final Path dist;
+    private final Map<String, String> variables;
     private final Path home;
     private final Path machine;
     private final PageReader reader = new PageReader();
     private final List<NodeProcess> nodes = new ArrayList<>();
 
+    /// With the distribution that the checkout has built.
     DocumentedNodes(Path scratch) throws IOException {
+        this(scratch, Core.dist(), Map.of());
+    }
+
+    private DocumentedNodes(Path scratch, Path dist, Map<String, String> variables) throws IOException {
         this.scratch = scratch;
+        this.dist = dist;
+        this.variables = variables;
         this.home = Files.createDirectories(scratch.resolve("home"));
         this.machine = scratch.resolve("machine");
         Path bin = Files.createDirectories(scratch.resolve("bin"));
-        Path script = bin.resolve("mycelium");
-        Files.writeString(
-                script, """
-                #!/bin/bash
-                case ${1:-} in
-                  new|sdk|dev)
-                    export dist=%1$s checkout=%2$s java_home=$JAVA_HOME MYCELIUM_KEYS=%3$s/.mycelium/keys HOME=%4$s
-                    exec %2$s/scripts/"$@" ;;
-                esac
-                exec %1$s/mycelium "$@"
-                """.formatted(Core.dist(), ForeignPeers.checkout(), home, System.getProperty("user.home")));
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        Files.createSymbolicLink(bin.resolve("mycelium"), dist.resolve("mycelium"));
+    }
+
+    /// With an installed distribution, which has the packaged runtime and the SDK.
+    static DocumentedNodes installed(Path scratch) throws Exception {
+        var installed = InstalledDistribution.create(scratch, scratch.resolve("home"));
+        return new DocumentedNodes(scratch, installed.directory(), installed.environment());
+    }
+
+    /// Runs all blocks of a page, and ends the nodes.
+    ///
+    /// @return what is not as it is shown
+    List<String> follow(String page) throws Exception {
+        List<String> problems = new ArrayList<>();
+        Set<String> headings = new HashSet<>();
+        int run = 0;
+        long began = System.nanoTime();
+        for (ConsoleBlock block : ConsoleBlock.of(ForeignPeers.checkout().resolve(page))) {
+            if (headings.add(block.heading())) {
+                prepare(Groundwork.of(page, block.heading()));
+            }
+            if (block.isRun()) {
+                problems.addAll(run(block));
+                run++;
+            } else {
+                System.out.printf("%s line %d, \"%s\" is not run: %s%n", page, block.line(), block.heading(), block.why());
+            }
+            if (!problems.isEmpty()) {
+                // Later blocks build on this one, and would each wait in vain.
+                break;
+            }
+        }
+        problems.addAll(end());
+        System.out.printf("%s: %d blocks in %.0f s%n", page, run, (System.nanoTime() - began) / 1e9);
+        if (run == 0) {
+            problems.add(page + " shows nothing that is run");
+        }
+        return problems;
     }
 
     /// Runs the commands of a block.
@@ -92,7 +128,7 @@ final class DocumentedNodes implements AutoCloseable {
         command = OF_THE_MACHINE.matcher(command).replaceAll(Matcher.quoteReplacement(machine.toString()) + "$0");
         Matcher up = UP.matcher(command);
         if (up.matches()) {
-            nodes.add(NodeProcess.start(up.group(1) == null ? node : Path.of(up.group(1))));
+            nodes.add(NodeProcess.launch(dist, up.group(1) == null ? node : Path.of(up.group(1))).awaitReady());
             return 0;
         }
         return bash(command, node, output);
@@ -110,11 +146,7 @@ final class DocumentedNodes implements AutoCloseable {
         environment.put("HOME", home.toString());
         environment.put("MYCELIUM_HOME", node.toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
-        String repository = System.getProperty("maven.repo.local");
-        environment.put(
-                "MAVEN_OPTS",
-                "-XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
-                        + (repository == null ? "" : " -Dmaven.repo.local=" + repository));
+        environment.putAll(variables);
         environment.remove("JAVA_TOOL_OPTIONS");
         Process process = builder.start();
         if (!process.waitFor(10, TimeUnit.MINUTES)) {

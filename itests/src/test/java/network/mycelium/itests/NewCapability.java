@@ -21,6 +21,7 @@ record NewCapability(Path folder, String name) {
         var command = new ProcessBuilder(
                 ForeignPeers.checkout().resolve("scripts/new").toString(), name, folder.toString());
         command.environment().put("checkout", ForeignPeers.checkout().toString());
+        command.environment().put("dist", Core.dist().toString());
         command.environment().put("java_home", System.getProperty("java.home"));
         command.environment().put("MAVEN_OPTS", "-Dmaven.repo.local=" + folder.resolveSibling("m2"));
         Process process = command.redirectErrorStream(true).start();

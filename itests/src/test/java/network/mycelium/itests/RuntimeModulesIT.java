@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
@@ -26,9 +27,9 @@ import org.junit.jupiter.api.Test;
 class RuntimeModulesIT {
     private static final Pattern CLAUSE = Pattern.compile(",(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)");
 
-    /// As the script that makes the archive names them.
+    /// As the script that links the runtime names them.
     private static List<String> modules() throws IOException {
-        return Files.readAllLines(ForeignPeers.checkout().resolve("scripts/packages/archive")).stream()
+        return Files.readAllLines(ForeignPeers.checkout().resolve("scripts/packages/runtime")).stream()
                 .filter(line -> line.startsWith("modules="))
                 .flatMap(line -> Stream.of(line.substring("modules=".length()).split(",")))
                 .toList();
@@ -70,10 +71,37 @@ class RuntimeModulesIT {
         return missing;
     }
 
+    private static String probe(Object javaHome) throws Exception {
+        Path classes = Path.of(RuntimeProbe.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        return InstalledDistribution.execute(
+                        Map.of("DISPLAY", ""),
+                        javaHome + "/bin/java",
+                        "-Dstdout.encoding=UTF-8",
+                        "-cp",
+                        classes,
+                        RuntimeProbe.class.getName())
+                .ok()
+                .output();
+    }
+
+    @Test
+    void libraries_get_the_same_results_from_the_packaged_runtime_as_from_a_full_jdk() throws Exception {
+        String jdk = System.getProperty("java.home");
+        String runtime = InstalledDistribution.execute(
+                        Map.of(), ForeignPeers.checkout().resolve("scripts/packages/runtime"), jdk)
+                .ok()
+                .output()
+                .lines()
+                .toList()
+                .getLast();
+
+        assertThat(probe(runtime)).contains("de-DE 1.234,50", "Frankreich").isEqualTo(probe(jdk));
+    }
+
     @Test
     void every_package_of_java_that_a_bundle_needs_is_in_the_runtime_of_the_archive() throws IOException {
         List<String> modules = modules();
-        assertThat(modules).contains("java.base");
+        assertThat(modules).contains("java.se");
         Set<String> there = new HashSet<>(packages(modules));
         List<Path> jars = new ArrayList<>();
         for (String folder : List.of("core", "repository")) {

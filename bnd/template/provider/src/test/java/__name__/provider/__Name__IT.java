@@ -3,6 +3,8 @@ package __name__.provider;
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
@@ -19,7 +21,10 @@ class __Name__IT {
     void all_members_run_what_is_directed() throws Exception {
         try (var network = new TestNetwork(temp)) {
             List<NodeProcess> all = network.network(2);
-            network.publish(all.getFirst(), Path.of("../api/target/__name__.api-1.0.0.jar"));
+            // The api and the libraries.
+            for (String jar : Files.readString(Path.of("target/runtime.classpath")).split(File.pathSeparator)) {
+                network.publish(all.getFirst(), Path.of(jar));
+            }
             network.publish(all.getFirst(), Path.of("target/__name__.provider-1.0.0.jar"));
             TestNetwork.direct(all.getFirst(), "__name__");
             for (NodeProcess node : all) {

@@ -1,0 +1,10 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>orders</groupId><artifactId>orders</artifactId><version>1.0.0</version></parent>
+  <artifactId>orders.report</artifactId>
+  <dependencies>
+    <dependency><groupId>orders</groupId><artifactId>orders.api</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+  </dependencies>
+</project>
