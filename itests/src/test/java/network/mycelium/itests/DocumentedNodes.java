@@ -80,7 +80,8 @@ final class DocumentedNodes implements AutoCloseable {
                 problems.addAll(run(block));
                 run++;
             } else {
-                System.out.printf("%s line %d, \"%s\" is not run: %s%n", page, block.line(), block.heading(), block.why());
+                System.out.printf(
+                        "%s line %d, \"%s\" is not run: %s%n", page, block.line(), block.heading(), block.why());
             }
             if (!problems.isEmpty()) {
                 // Later blocks build on this one, and would each wait in vain.
@@ -128,10 +129,22 @@ final class DocumentedNodes implements AutoCloseable {
         command = OF_THE_MACHINE.matcher(command).replaceAll(Matcher.quoteReplacement(machine.toString()) + "$0");
         Matcher up = UP.matcher(command);
         if (up.matches()) {
-            nodes.add(NodeProcess.launch(dist, up.group(1) == null ? node : Path.of(up.group(1))).awaitReady());
+            Path booted = up.group(1) == null ? node : Path.of(up.group(1));
+            awaitExit(booted);
+            nodes.add(NodeProcess.launch(dist, booted).awaitReady());
             return 0;
         }
         return bash(command, node, output);
+    }
+
+    /// `node stop` returns before the process ends. A person is slower than that, a test is not.
+    private static void awaitExit(Path home) throws Exception {
+        Path lock = home.resolve("run/lock");
+        String pid = Files.exists(lock) ? Files.readString(lock) : "";
+        Optional<ProcessHandle> process = pid.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(pid));
+        if (process.isPresent()) {
+            process.get().onExit().get(SOON.toSeconds(), TimeUnit.SECONDS);
+        }
     }
 
     private int bash(String command, Path node, List<String> output) throws Exception {

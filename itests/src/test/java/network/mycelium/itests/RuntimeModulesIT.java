@@ -72,7 +72,11 @@ class RuntimeModulesIT {
     }
 
     private static String probe(Object javaHome) throws Exception {
-        Path classes = Path.of(RuntimeProbe.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path classes = Path.of(RuntimeProbe.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         return InstalledDistribution.execute(
                         Map.of("DISPLAY", ""),
                         javaHome + "/bin/java",
