@@ -35,7 +35,7 @@ class AuthoringIT {
     }
 
     private NodeProcess boot() throws IOException {
-        return NodeProcess.launch(mycelium.directory(), mycelium.user().resolve(".mycelium/node"))
+        return NodeProcess.launch(mycelium.directory(), mycelium.nodeHome())
                 .awaitReady();
     }
 

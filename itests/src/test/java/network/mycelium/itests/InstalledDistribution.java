@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -68,6 +69,10 @@ record InstalledDistribution(Path directory, Path user) {
         return directory.resolve("mycelium");
     }
 
+    Path nodeHome() {
+        return user.resolve(".mycelium/node");
+    }
+
     /// Of the user's shell.
     Map<String, String> environment() {
         return Map.of(
@@ -79,8 +84,10 @@ record InstalledDistribution(Path directory, Path user) {
 
     /// Runs `mycelium` as the user.
     Result run(Object... arguments) throws Exception {
+        Map<String, String> environment = new HashMap<>(environment());
+        environment.put("MYCELIUM_HOME", nodeHome().toString());
         return execute(
-                environment(),
+                environment,
                 Stream.concat(Stream.of(script()), Stream.of(arguments)).toArray());
     }
 

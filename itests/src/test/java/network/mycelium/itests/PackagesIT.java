@@ -85,6 +85,8 @@ class PackagesIT {
         assertThat(Path.of(inRoot("etc/systemd/system/multi-user.target.wants")))
                 .isDirectoryContaining("glob:**/mycelium.service");
 
+        assertThat(root.folder.resolve("usr/lib/mycelium/node.aot")).isNotEmptyFile();
+
         String service = "MYCELIUM_HOME=/var/lib/mycelium exec mycelium up --no-shell";
         root.boot("mycelium", service);
         // Root means the node of the service; somebody else sees none.
@@ -136,6 +138,7 @@ class PackagesIT {
     @Test
     void the_installer_needs_no_root_and_changes_nothing_unless_all_is_well() throws Exception {
         root.as("ada", "/srv/packages/install.sh").ok();
+        root.as("ada", "test -s .local/lib/mycelium/*/node.aot").ok();
         root.boot("ada", ".local/bin/mycelium up --no-shell");
         assertThat(root.as("ada", ".local/bin/mycelium node status").ok().output())
                 .contains("/home/ada");
