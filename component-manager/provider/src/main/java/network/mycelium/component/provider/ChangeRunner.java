@@ -275,15 +275,18 @@ final class ChangeRunner {
                 startOne(bundle);
             }
             try {
-                String problem = readiness.await(awaited, readyTimeout.get());
+                Duration timeout = readyTimeout.get();
+                long began = System.nanoTime();
+                String problem = readiness.await(awaited, timeout);
                 if (!problem.isEmpty()) {
+                    // A failed activation ends the wait early.
+                    String within = System.nanoTime() - began < timeout.toNanos()
+                            ? ""
+                            : " within " + InstalledBundles.seconds(timeout);
                     throw new ComponentException(
                             unlessNodeStops(Kind.NOT_READY),
-                            "%s was not ready within %s and was removed again: %s."
-                                    .formatted(
-                                            draft.plan().component(),
-                                            InstalledBundles.seconds(readyTimeout.get()),
-                                            problem));
+                            "%s was not ready%s and was removed again: %s."
+                                    .formatted(draft.plan().component(), within, problem));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

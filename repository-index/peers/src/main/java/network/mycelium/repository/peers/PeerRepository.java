@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.files.AtomicFiles;
@@ -120,9 +122,11 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
                 .toList();
     }
 
+    /// Each once, although the publisher's new index lists it beside the one that the network uses.
     private List<BundleRef> bundles(String publisher) {
+        Set<String> seen = new HashSet<>();
         return indexes.search("").stream()
-                .filter(ref -> ref.publisher().equals(Optional.of(publisher)))
+                .filter(ref -> ref.publisher().equals(Optional.of(publisher)) && seen.add(ref.sha256()))
                 .toList();
     }
 

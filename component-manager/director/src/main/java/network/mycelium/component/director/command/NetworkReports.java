@@ -10,6 +10,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.director.instance.Revisions;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -211,7 +212,7 @@ public final class NetworkReports implements CommandGroup {
                             node.name(),
                             runs.map(Director.Running::version).orElse(""),
                             told.map(c -> c.state().toLowerCase(Locale.ROOT) + ": " + c.problem())
-                                    .orElseGet(() -> difference(wanted, node, runs)));
+                                    .orElseGet(() -> difference(directive, wanted, node, runs)));
                 }
             }
         }
@@ -225,7 +226,14 @@ public final class NetworkReports implements CommandGroup {
                 : directive.versions().isEmpty() ? "any" : directive.versions();
     }
 
-    private static String difference(boolean wanted, Director.NodeReport node, Optional<Director.Running> runs) {
+    /// As a node does whose wave has not begun.
+    private static boolean runsOtherVersion(Directive directive, Director.Running runs) {
+        return directive.instance().isEmpty()
+                && runs.state().equals(NodeState.ACTIVE)
+                && !Versions.parse(directive.versions()).includes(runs.version());
+    }
+
+    private static String difference(Directive directive, boolean wanted, Director.NodeReport node, Optional<Director.Running> runs) {
         if (!node.alive()) {
             return "the node is not heard";
         }
@@ -235,7 +243,7 @@ public final class NetworkReports implements CommandGroup {
         if (!runs.get().problem().isEmpty()) {
             return runs.get().problem();
         }
-        if (runs.get().state().equals(NodeState.STARTING)) {
+        if (runs.get().state().equals(NodeState.STARTING) || wanted && runsOtherVersion(directive, runs.get())) {
             return "on its way";
         }
         return wanted ? "" : "kept until it runs where it should, or held by somebody else there";
