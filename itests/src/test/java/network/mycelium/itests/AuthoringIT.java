@@ -35,8 +35,7 @@ class AuthoringIT {
     }
 
     private NodeProcess boot() throws IOException {
-        return NodeProcess.launch(mycelium.directory(), mycelium.nodeHome())
-                .awaitReady();
+        return NodeProcess.launch(mycelium.directory(), mycelium.nodeHome()).awaitReady();
     }
 
     private void replace(String file, String text, String replacement) throws IOException {

@@ -233,7 +233,8 @@ public final class NetworkReports implements CommandGroup {
                 && !Versions.parse(directive.versions()).includes(runs.version());
     }
 
-    private static String difference(Directive directive, boolean wanted, Director.NodeReport node, Optional<Director.Running> runs) {
+    private static String difference(
+            Directive directive, boolean wanted, Director.NodeReport node, Optional<Director.Running> runs) {
         if (!node.alive()) {
             return "the node is not heard";
         }
