@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
@@ -22,6 +24,25 @@ record ClassPathBundle(Path path, Attributes headers) {
         return name.isEmpty() || name.matches("org\\.apache\\.felix\\.framework|osgi\\.core|org\\.osgi\\.framework.*")
                 ? Optional.empty()
                 : Optional.of(bundle);
+    }
+
+    /// @return the packages of a jar that is not a bundle; empty for anything else
+    static List<String> plainPackages(Path path) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            return List.of();
+        }
+        try (var jar = new JarFile(path.toFile())) {
+            Manifest manifest = jar.getManifest();
+            if (manifest != null && manifest.getMainAttributes().getValue("Bundle-SymbolicName") != null) {
+                return List.of();
+            }
+            return jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(name -> name.endsWith(".class") && name.contains("/"))
+                    .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
+                    .distinct()
+                    .toList();
+        }
     }
 
     private static Manifest manifest(Path path) throws IOException {

@@ -9,11 +9,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Dictionary;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -62,7 +66,7 @@ public final class TestFelix implements AutoCloseable {
         Path storage = Files.createTempDirectory("felix");
         Map<String, String> settings = new HashMap<>();
         settings.put(Constants.FRAMEWORK_STORAGE, storage.toString());
-        settings.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, joined(all, "Export-Package"));
+        settings.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, exports(all, installed));
         settings.put(Constants.FRAMEWORK_SYSTEMCAPABILITIES_EXTRA, joined(shared, "Provide-Capability"));
         settings.put("felix.cache.locking", "false");
         // As on a node: the first framework that hands out URLs would do so for all others of this process.
@@ -87,6 +91,22 @@ public final class TestFelix implements AutoCloseable {
             felix.close();
             throw e;
         }
+    }
+
+    /// What the bundles export, and the packages of plain jars that they import. A node gets such jars wrapped.
+    private static String exports(List<ClassPathBundle> all, List<ClassPathBundle> installed) throws IOException {
+        Set<String> imported = new HashSet<>();
+        for (String clause : joined(installed, "Import-Package").split(",", -1)) {
+            imported.add(clause.split(";", 2)[0].strip());
+        }
+        Set<String> plain = new TreeSet<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            plain.addAll(ClassPathBundle.plainPackages(Path.of(entry)));
+        }
+        plain.retainAll(imported);
+        return Stream.concat(Stream.of(joined(all, "Export-Package")), plain.stream())
+                .filter(clauses -> !clauses.isEmpty())
+                .collect(Collectors.joining(","));
     }
 
     private static String joined(List<ClassPathBundle> bundles, String header) {
