@@ -16,6 +16,14 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+    <!-- Another implementation of BIP-39. -->
+    <dependency>
+      <groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId><version>0.17</version><scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.google.protobuf</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <properties>
     <!-- Of the simulated network, and of random sets of documents; the profile soak raises them. -->

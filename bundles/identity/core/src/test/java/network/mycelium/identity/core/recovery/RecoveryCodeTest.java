@@ -3,27 +3,31 @@ package network.mycelium.identity.core.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.testing.PublicFiles;
+import network.mycelium.testing.Seeds;
+import org.bitcoinj.crypto.MnemonicCode;
 import org.junit.jupiter.api.Test;
 
 class RecoveryCodeTest {
-    private static List<String> vectors() throws IOException {
-        return Files.readAllLines(PublicFiles.path("bip39/english-24.tsv"));
-    }
-
     @Test
-    void the_vectors_of_bip39_hold_in_both_directions() throws IOException {
-        assertThat(vectors()).hasSizeGreaterThanOrEqualTo(8);
-        for (String vector : vectors()) {
-            byte[] entropy = HexFormat.of().parseHex(vector.split("\t")[0]);
-            String words = vector.split("\t")[1];
+    void the_words_are_those_of_bitcoinj_in_both_directions() {
+        List<byte[]> entropies = new ArrayList<>();
+        for (int pattern : List.of(0x00, 0x7f, 0x80, 0xff)) {
+            entropies.add(new byte[32]);
+            Arrays.fill(entropies.getLast(), (byte) pattern);
+        }
+        var random = new Random(Seeds.first());
+        for (int i = 0; i < 1000; i++) {
+            entropies.add(new byte[32]);
+            random.nextBytes(entropies.getLast());
+        }
+        for (byte[] entropy : entropies) {
+            String words = String.join(" ", MnemonicCode.INSTANCE.toMnemonic(entropy));
             assertThat(RecoveryCode.of(entropy).words()).isEqualTo(words);
             assertThat(RecoveryCode.parse(words).words()).isEqualTo(words);
             assertThat(RecoveryCode.parse(words).seed())
