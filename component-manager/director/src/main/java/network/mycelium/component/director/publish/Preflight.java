@@ -101,7 +101,11 @@ public final class Preflight {
     }
 
     private static void addUnlessRunning(
-            Directive directive, String from, Collection<LiveMember> living, AvailableVersions available, List<String> all) {
+            Directive directive,
+            String from,
+            Collection<LiveMember> living,
+            AvailableVersions available,
+            List<String> all) {
         Map<String, Integer> nodes = new TreeMap<>();
         living.forEach(one -> one.state().running().stream()
                 .filter(r ->

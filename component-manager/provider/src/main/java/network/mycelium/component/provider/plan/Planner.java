@@ -61,10 +61,14 @@ public final class Planner {
     /// An extension stays installed when no component needs it any more, and the next one may use it again.
     private NodeSet withLeftovers(NodeSet set) {
         Map<String, BundleRef> known = new HashMap<>(set.bundles());
-        installed.all().forEach((digest, bundle) -> known.computeIfAbsent(digest, d -> index.search(bundle.getSymbolicName()).stream()
-                .filter(ref -> ref.sha256().equals(digest))
-                .findFirst()
-                .orElse(null)));
+        installed
+                .all()
+                .forEach((digest, bundle) -> known.computeIfAbsent(
+                        digest,
+                        d -> index.search(bundle.getSymbolicName()).stream()
+                                .filter(ref -> ref.sha256().equals(digest))
+                                .findFirst()
+                                .orElse(null)));
         return new NodeSet(set.generation(), set.components(), known, set.rejected(), set.links(), set.earlier());
     }
 
