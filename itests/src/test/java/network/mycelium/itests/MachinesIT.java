@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
@@ -75,7 +76,11 @@ class MachinesIT {
         var said = new ArrayList<Integer>();
         for (int i = 0; i < times; i++) {
             socket.getOutputStream().write('\n');
-            said.add(Integer.valueOf(answers.readLine()));
+            String answer = answers.readLine();
+            if (answer == null) {
+                throw new EOFException("The counter closed the connection");
+            }
+            said.add(Integer.valueOf(answer));
         }
         return said;
     }
