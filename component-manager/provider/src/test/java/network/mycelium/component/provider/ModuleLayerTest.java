@@ -89,7 +89,7 @@ class ModuleLayerTest {
         assertThat(node.change(Kind.LOAD, "a").install()).containsExactly("a 1.0.0");
         node.restart();
         node.publish(fragment("two", "2.0.0", "system.bundle;extension:=framework"));
-        assertThatThrownBy(() -> node.change(Kind.UPDATE, "two")).hasMessageContaining("restart the node");
+        assertThatThrownBy(() -> node.change(Kind.UPDATE, "two")).hasMessageContaining("cannot be replaced");
     }
 
     @Test

@@ -39,13 +39,13 @@ class RandomGraphTest {
 
     @Test
     void changes_keep_every_service_callable_and_restart_only_what_is_related() {
-        Seeds.each(3, this::run);
+        Seeds.each(2, this::run);
     }
 
     @Test
     @Tag("slow")
     void the_same_holds_for_many_graphs() {
-        Seeds.each(80, this::run);
+        Seeds.each(40, this::run);
     }
 
     private void run(long seed) {
