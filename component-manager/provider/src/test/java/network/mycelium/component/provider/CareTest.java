@@ -69,6 +69,21 @@ class CareTest {
     }
 
     @Test
+    void bundles_start_on_one_thread_that_ends_when_one_is_removed() throws Exception {
+        List<Thread> threads = new java.util.concurrent.CopyOnWriteArrayList<>();
+        bench.context.addBundleListener((org.osgi.framework.SynchronousBundleListener) event -> {
+            if (event.getType() == org.osgi.framework.BundleEvent.STARTED) {
+                threads.add(Thread.currentThread());
+            }
+        });
+        bench.load("b");
+        bench.care.restart(bench.component("a@1.0.0"), SOON);
+        assertThat(threads).hasSize(2).containsOnly(threads.getFirst());
+        bench.change(Kind.UNLOAD, "b");
+        await().until(() -> !threads.getFirst().isAlive());
+    }
+
+    @Test
     void a_slow_source_holds_up_nobody() throws Exception {
         bench.installed.all().get(digest()).uninstall();
         bench.store.cached.remove(digest());

@@ -21,7 +21,8 @@ import org.osgi.service.component.annotations.Reference;
 /// Looks once a minute who is there, while this node belongs to a network.
 @Component(
         service = {},
-        immediate = true)
+        immediate = true,
+        property = "mycelium.network=optional")
 public final class AttendanceWatch {
     private static final Logger LOG = System.getLogger(AttendanceWatch.class.getName());
 

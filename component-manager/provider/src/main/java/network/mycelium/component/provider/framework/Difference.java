@@ -71,10 +71,10 @@ public record Difference(List<Bundle> remove, List<Bundle> rewire) {
     private static List<Bundle> inStartOrder(Collection<Bundle> bundles, NodeSet set) {
         List<String> order = new ArrayList<>(set.running());
         return bundles.stream()
-                .sorted(Comparator.comparing((Bundle bundle) -> InstalledBundles.digest(bundle)
+                .sorted(Comparator.comparingInt((Bundle bundle) -> InstalledBundles.digest(bundle)
                                 .map(order::indexOf)
                                 .orElse(order.size()))
-                        .thenComparing(Bundle::getBundleId))
+                        .thenComparingLong(Bundle::getBundleId))
                 .toList();
     }
 

@@ -51,6 +51,7 @@ public final class InstalledBundles {
     private final Supplier<Duration> stopTimeout;
     private final SlowStops slow;
     private final WiringHook hook;
+    private final StartThread starter = new StartThread();
     private final HaltedComponents halted = new HaltedComponents();
 
     /// @param patience how long a bundle that runs once waits for the one before it, if that still stops
@@ -242,22 +243,14 @@ public final class InstalledBundles {
     }
 
     private void startLimited(Bundle bundle) throws BundleException {
-        try {
-            BoundedCall.run("start " + bundle.getSymbolicName(), startTimeout.get(), () -> {
-                bundle.start(Bundle.START_TRANSIENT | Bundle.START_ACTIVATION_POLICY);
-                // Nobody may be waiting for it any more who would see to that.
-                if (slow.contains(bundle) || halted.why(bundle).isPresent()) {
-                    bundle.stop(Bundle.STOP_TRANSIENT);
-                }
-                return null;
-            });
-        } catch (TimeoutException e) {
-            throw new BundleException("it did not start within " + seconds(startTimeout.get()), e);
-        } catch (BundleException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new BundleException("it did not start: " + e, e);
-        }
+        starter.run(startTimeout.get(), () -> {
+            bundle.start(Bundle.START_TRANSIENT | Bundle.START_ACTIVATION_POLICY);
+            // Nobody may be waiting for it any more who would see to that.
+            if (slow.contains(bundle) || halted.why(bundle).isPresent()) {
+                bundle.stop(Bundle.STOP_TRANSIENT);
+            }
+            return null;
+        });
     }
 
     /// @return what went wrong, or empty; the bundle is stopped, or removed as soon as it is
@@ -307,6 +300,9 @@ public final class InstalledBundles {
     }
 
     private List<String> removeAll(List<Bundle> bundles) {
+        if (!bundles.isEmpty()) {
+            starter.retire();
+        }
         List<String> problems = new ArrayList<>();
         List<Bundle> removed = new ArrayList<>();
         for (Bundle bundle : bundles) {

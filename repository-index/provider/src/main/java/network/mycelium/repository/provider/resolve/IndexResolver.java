@@ -81,9 +81,9 @@ public final class IndexResolver {
         private final Set<Resource> chosen;
         /// Bundles of the indexes that would have met an optional requirement.
         private final Set<Resource> passedOver = new HashSet<>();
-        private final Map<Requirement, List<Capability>> ranked = new IdentityHashMap<>();
+        private final IdentityHashMap<Requirement, List<Capability>> ranked = new IdentityHashMap<>();
         /// For each capability, the latest ranking that has it.
-        private final Map<Capability, List<Capability>> rankings = new IdentityHashMap<>();
+        private final IdentityHashMap<Capability, List<Capability>> rankings = new IdentityHashMap<>();
 
         Context(Request request, Set<Resource> chosen) throws Unresolvable {
             this.request = request;

@@ -26,7 +26,7 @@ final class ServiceUses {
 
     private final Map<Resource, Wiring> wirings = new HashMap<>();
     private final Map<Resource, Resource> standIns = new HashMap<>();
-    private final Map<Capability, Capability> shown = new IdentityHashMap<>();
+    private final IdentityHashMap<Capability, Capability> shown = new IdentityHashMap<>();
 
     ServiceUses(Map<Resource, Wiring> resolved) {
         resolved.forEach((resource, wiring) -> {
