@@ -105,7 +105,7 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
     /// A load takes what is installed. An update of a library takes the version that most of its users accept.
     private Comparator<Capability> rootOrder() {
         return first(c -> goal.isLoad() && isInstalled(c))
-                .thenComparingInt(c -> goal.isLibrary() ? -acceptance(c.getResource()) : 0)
+                .thenComparingLong(c -> goal.isLibrary() ? -acceptance(c.getResource()) : 0)
                 .thenComparing(newest());
     }
 
