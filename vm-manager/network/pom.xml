@@ -8,6 +8,8 @@
   <artifactId>containers.network</artifactId>
   <name>Mycelium :: containers :: network</name>
   <description>Networks of containers, and the addresses of services.</description>
+  <!-- Without tests.jvm: LoadTest measures the stacks of virtual threads, which are larger without the optimizing compiler. -->
+  <properties><argLine>-Djava.io.tmpdir=${tests.tmp}</argLine></properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId></dependency>
     <!-- Its reader and writer of messages alone. -->
