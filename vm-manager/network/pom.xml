@@ -8,8 +8,8 @@
   <artifactId>containers.network</artifactId>
   <name>Mycelium :: containers :: network</name>
   <description>Networks of containers, and the addresses of services.</description>
-  <!-- Without tests.jvm: LoadTest measures the stacks of virtual threads, which are larger without the optimizing compiler. -->
-  <properties><argLine>-Djava.io.tmpdir=${tests.tmp}</argLine></properties>
+  <!-- As in a node: the memory that LoadTest measures depends on the collector, the object headers and the compiler. -->
+  <properties><argLine>-Djava.io.tmpdir=${tests.tmp} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders</argLine></properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId></dependency>
     <!-- Its reader and writer of messages alone. -->

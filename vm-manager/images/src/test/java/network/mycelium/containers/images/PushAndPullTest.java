@@ -21,6 +21,7 @@ import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.images.trust.TestSigner;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class PushAndPullTest {
     }
 
     @Test
+    @Tag("slow")
     void skopeo_pushes_into_this_node_and_pulls_from_it() throws Exception {
         TestLayouts.need("skopeo");
         Path layout = TestLayouts.busybox(home);
