@@ -165,7 +165,8 @@ class MisbehavingBundleIT {
         String identity = bundle("network.mycelium.identity");
 
         node.send("felix:stop", identity).ok();
-        assertThat(node.send("help").ok().out()).contains("component:load").doesNotContain("network:");
+        // `network import` comes from the repository bundle, which runs without identity.
+        assertThat(node.send("help").ok().out()).contains("component:load").doesNotContainPattern("network:(?!import)");
         assertThat(node.send("node", "status").ok().out()).doesNotContain("\nnetwork ");
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(node.send("node", "health").err())
