@@ -41,6 +41,9 @@ public @interface ContainersConfig {
     @AttributeDefinition(description = "Registries that are spoken to without TLS, as registry.local:5000")
     String[] plain_registries() default {};
 
+    @AttributeDefinition(description = "Registries that this node may contact, as docker.io; empty for all")
+    String[] allowed_registries() default {};
+
     @AttributeDefinition(
             description = "Publishers whose images may run here, by their keys as `repo keygen` tells them; none for"
                     + " all. `container sign` signs an image")

@@ -78,7 +78,8 @@ public final class Engine {
         this.logins = new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"));
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
-                        .with(new RegistrySettings(logins::of, this::isPlain, RegistrySettings.USUAL.patience()))
+                        .with(new RegistrySettings(
+                                logins::of, this::isPlain, RegistrySettings.USUAL.patience(), this::isAllowed))
                         .with(policy(config)),
                 new MemberImages(() -> OtherMember.all(host, presence)));
     }
@@ -93,6 +94,11 @@ public final class Engine {
 
     private boolean isPlain(String registry) {
         return List.of(config.plain_registries()).contains(registry);
+    }
+
+    private boolean isAllowed(String registry) {
+        List<String> allowed = List.of(config.allowed_registries());
+        return allowed.isEmpty() || allowed.contains(registry);
     }
 
     /// Containers that run stay: what concerns their network and their images holds for them at once, the rest for new

@@ -14,7 +14,7 @@ import network.mycelium.containers.images.unpack.UnpackRules;
 /// @param rules what layers may do
 public record ImageSettings(
         Path home, long quotaBytes, RegistrySettings registries, ImagePolicy policy, UnpackRules rules) {
-    /// Every image may run, registries are asked without a login.
+    /// Every image may run, and only registries on the loopback are contacted.
     public static ImageSettings usual(Path home, long quotaBytes) {
         return new ImageSettings(home, quotaBytes, RegistrySettings.USUAL, ImagePolicy.ANY, UnpackRules.USUAL);
     }

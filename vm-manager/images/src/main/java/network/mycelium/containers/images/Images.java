@@ -50,7 +50,7 @@ public final class Images implements AutoCloseable {
     private volatile ImagePolicy policy;
     private final Workers workers = new Workers();
 
-    /// As usual: every image may run, registries are asked without a login.
+    /// As usual: every image may run, and only registries on the loopback are contacted.
     ///
     /// @param home is made if need be; this process alone uses it
     /// @param quotaBytes of images as they came and unpacked, together

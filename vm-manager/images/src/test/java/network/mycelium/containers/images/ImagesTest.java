@@ -98,7 +98,9 @@ class ImagesTest {
         Path layout = TestLayouts.busybox(home);
         List<Path> folders;
         try (var images = new Images(home.resolve("images"), QUOTA)) {
-            assertThatThrownBy(() -> images.find(WEB, Platform.here())).hasMessageContaining("web:1 cannot be found");
+            assertThatThrownBy(() -> images.find(WEB, Platform.here()))
+                    .hasMessageContaining("web:1 cannot be found")
+                    .hasMessageContaining("docker.io is not in the setting allowed.registries");
             Image image = images.importFrom(layout, WEB);
             assertThat(images.find(WEB, Platform.here())).isEqualTo(image);
             assertThat(image.config().entrypoint()).containsExactly("/bin/busybox");

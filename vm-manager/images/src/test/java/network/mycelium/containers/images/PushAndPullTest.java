@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,7 +23,6 @@ import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.images.trust.TestSigner;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +40,6 @@ class PushAndPullTest {
     }
 
     @Test
-    @Tag("slow")
     void skopeo_pushes_into_this_node_and_pulls_from_it() throws Exception {
         TestLayouts.need("skopeo");
         Path layout = TestLayouts.busybox(home);
@@ -70,6 +70,17 @@ class PushAndPullTest {
             TestLayouts.run("skopeo", "copy", "--dest-tls-verify=false", "oci:" + layout + ":1", name + "b");
             assertThatThrownBy(() -> TestLayouts.run("skopeo", "inspect", "--tls-verify=false", name + "c"))
                     .hasMessageContaining("manifest unknown");
+        }
+    }
+
+    @Test
+    void a_tls_handshake_is_refused_without_a_timeout() throws Exception {
+        try (var images = new Images(home.resolve("images"), QUOTA);
+                var registry = images.registry();
+                var server = new RegistryServer(0, registry::answer);
+                var client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            client.getOutputStream().write(new byte[] {0x16, 3, 1, 0, 1, 1});
+            assertThat(client.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 400");
         }
     }
 

@@ -104,6 +104,9 @@ public final class Registries implements Origin {
             String method, Reference reference, String path, String actions, Map<String, String> headers, Web.Body body)
             throws IOException {
         String host = reference.registry();
+        if (!settings.allowed().test(host)) {
+            throw new IOException("%s is not in the setting allowed.registries of this node".formatted(host));
+        }
         // The one registry whose name is not its address.
         String server = "docker.io".equals(host) ? "registry-1.docker.io" : host;
         URI base = URI.create(

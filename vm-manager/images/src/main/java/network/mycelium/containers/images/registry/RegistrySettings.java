@@ -12,14 +12,22 @@ import java.util.function.Predicate;
 /// @param logins by the registry's host, with its port if it has one; asked each time that a registry wants one
 /// @param plain whether a host is spoken to without TLS; those on this machine always are
 /// @param patience for a connection, and for each part of an answer
-public record RegistrySettings(Function<String, Optional<Login>> logins, Predicate<String> plain, Duration patience) {
-    /// Nobody in particular, TLS for all others, half a minute.
-    public static final RegistrySettings USUAL =
-            new RegistrySettings(host -> Optional.empty(), host -> false, Duration.ofSeconds(30));
+/// @param allowed whether a registry may be contacted, by the host in the names of its images
+public record RegistrySettings(
+        Function<String, Optional<Login>> logins,
+        Predicate<String> plain,
+        Duration patience,
+        Predicate<String> allowed) {
+    /// No logins, a timeout of 30 seconds, and only registries on the loopback: others must be allowed explicitly.
+    public static final RegistrySettings USUAL = new RegistrySettings(Map.of(), Set.of(), Duration.ofSeconds(30));
 
-    /// With what does not change.
+    /// Fixed settings for registries on the loopback.
     public RegistrySettings(Map<String, Login> logins, Set<String> plain, Duration patience) {
-        this(host -> Optional.ofNullable(logins.get(host)), Set.copyOf(plain)::contains, patience);
+        this(
+                host -> Optional.ofNullable(logins.get(host)),
+                Set.copyOf(plain)::contains,
+                patience,
+                RegistrySettings::isLoopback);
     }
 
     /// Whether a host is this machine, which nobody listens in on.

@@ -24,6 +24,7 @@ public final class RegistryServer implements AutoCloseable {
     private static final int AT_ONCE = 32;
 
     private final HttpServer server;
+    private final PlainHttpRelay relay;
     private final Function<Request, Response> registry;
     private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("registry-", 0).factory());
@@ -33,14 +34,20 @@ public final class RegistryServer implements AutoCloseable {
     /// @param registry as [Registry#answer]
     public RegistryServer(int port, Function<Request, Response> registry) throws IOException {
         this.registry = registry;
-        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(workers);
         server.createContext("/", this::handle);
         server.start();
+        try {
+            this.relay = new PlainHttpRelay(port, server.getAddress());
+        } catch (IOException e) {
+            server.stop(0);
+            throw e;
+        }
     }
 
     public int port() {
-        return server.getAddress().getPort();
+        return relay.port();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -103,6 +110,7 @@ public final class RegistryServer implements AutoCloseable {
     /// Ends at once.
     @Override
     public void close() {
+        relay.close();
         server.stop(0);
         workers.shutdownNow();
     }

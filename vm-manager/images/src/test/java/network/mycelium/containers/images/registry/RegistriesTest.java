@@ -60,7 +60,8 @@ class RegistriesTest {
                 List.of(new Registries(new RegistrySettings(
                         name -> Optional.of(new Login("ann", "secret")).filter(login -> name.equals(host)),
                         name -> false,
-                        Duration.ofSeconds(20)))));
+                        Duration.ofSeconds(20),
+                        RegistrySettings::isLoopback))));
     }
 
     @AfterEach
