@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import network.mycelium.component.state.StateBinding;
 
 /// What the network wants to run where, signed by those who may say so. There is one for a component, and one for each
 /// instance of it; a newer one replaces it.
@@ -32,6 +33,7 @@ import java.util.regex.Pattern;
 /// @param needs what an instance takes of the node that it runs on
 /// @param spread how an instance's places lie to each other
 /// @param prefer members that an instance had better run on
+/// @param state whether an instance stores data on its nodes
 public record Directive(
         String component,
         String versions,
@@ -48,12 +50,36 @@ public record Directive(
         String instance,
         Needs needs,
         Spread spread,
-        List<Preference> prefer) {
+        List<Preference> prefer,
+        State state) {
     private static final Pattern INSTANCE = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?");
 
     public Directive {
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         prefer = List.copyOf(prefer);
+    }
+
+    /// Without a declaration of state.
+    public Directive(
+            String component,
+            String versions,
+            Selector selector,
+            int count,
+            int priority,
+            Optional<Rollout> rollout,
+            Instant expires,
+            long sequence,
+            Instant issued,
+            List<String> signers,
+            Map<String, String> settings,
+            Once once,
+            String instance,
+            Needs needs,
+            Spread spread,
+            List<Preference> prefer) {
+        this(
+                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
+                once, instance, needs, spread, prefer, State.UNDECLARED);
     }
 
     /// Of a component as a whole.
@@ -168,6 +194,39 @@ public record Directive(
     /// @param weight 1 to 100, as the part of the data that they hold; the greatest that fits a member counts
     public record Preference(String members, int weight) {}
 
+    /// Whether an instance stores data on its nodes. One that does runs only where its current data is.
+    ///
+    /// @param homes the first owner of each replica's data, or the one that an operator chose. Set when it is signed
+    public record State(Kind kind, List<Home> homes) {
+        /// Of a directive that does not say. The component decides.
+        public static final State UNDECLARED = of(Kind.UNDECLARED);
+
+        /// How data belongs to the places of an instance.
+        public enum Kind {
+            UNDECLARED,
+            /// It stores nothing that binds it to a node.
+            NONE,
+            /// Each replica has its own data.
+            PER_REPLICA,
+            /// One place owns the data, and the others are its standbys.
+            REPLICATED
+        }
+
+        /// @param replica its ordinal, from 0
+        /// @param peer the node's peer id
+        /// @param generation grows with each choice of an operator, which overrides all earlier moves
+        public record Home(int replica, String peer, long generation, StateBinding.Start start) {}
+
+        public State {
+            homes = List.copyOf(homes);
+        }
+
+        /// Without homes, as it is given to the director.
+        public static State of(Kind kind) {
+            return new State(kind, List.of());
+        }
+    }
+
     /// Members that have one of the roles, if any is named, all of the labels, and the resources.
     public record Selector(List<String> roles, Map<String, String> labels, Resources least) {
         /// Every member.
@@ -281,14 +340,22 @@ public record Directive(
                 instance,
                 needs,
                 spread,
-                prefer);
+                prefer,
+                state);
+    }
+
+    /// The same with another declaration of state.
+    public Directive with(State other) {
+        return new Directive(
+                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
+                once, instance, needs, spread, prefer, other);
     }
 
     /// The same of an instance.
     public Directive of(String name, Needs takes, Spread over, List<Preference> preferred) {
         return new Directive(
                 component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, name, takes, over, preferred);
+                once, name, takes, over, preferred, state);
     }
 
     /// Whether an instance may have this name: as a part of a host's name, with dots, of 63 characters at most.

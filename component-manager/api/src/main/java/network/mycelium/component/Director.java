@@ -177,6 +177,12 @@ public interface Director {
     /// The peer ids of the members on which a directive's component should run now.
     List<String> placement(Directive directive);
 
+    /// Why an instance has fewer places than it asks for, such as a node with its data that is unreachable. One line
+    /// for each reason; empty if it has all.
+    default List<String> shortfall(Directive directive) {
+        return List.of();
+    }
+
     /// Whether a component should run on this node now, for itself or for an instance, whoever needs it there.
     boolean isDirectedHere(String component);
 

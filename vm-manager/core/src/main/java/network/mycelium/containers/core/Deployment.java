@@ -116,6 +116,11 @@ public record Deployment(
         return machine.isPresent() && machine.get().ramBackup();
     }
 
+    /// Whether each replica has a volume on its node's disk, which pins it there.
+    public boolean hasLocalVolume() {
+        return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.LOCAL);
+    }
+
     /// What the network knows the service by: `NAME.NAMESPACE`.
     public String key() {
         return name + "." + namespace;

@@ -17,6 +17,7 @@ import network.mycelium.component.Directive.Preference;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Directive.Spread;
+import network.mycelium.component.Directive.State;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Placement;
@@ -204,7 +205,17 @@ final class Directing {
                                 deployment.resources().processors(),
                                 gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
                         new Spread(placement.spread(), placement.most()),
-                        preferences(deployment));
+                        preferences(deployment))
+                .with(State.of(state(deployment)));
+    }
+
+    private static State.Kind state(Deployment deployment) {
+        if (deployment.hasCopy()) {
+            return State.Kind.REPLICATED;
+        }
+        return deployment.machine().isPresent() || deployment.hasLocalVolume()
+                ? State.Kind.PER_REPLICA
+                : State.Kind.NONE;
     }
 
     private List<Preference> preferences(Deployment deployment) {
