@@ -12,6 +12,7 @@
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>backup</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><scope>provided</scope></dependency>
@@ -30,10 +31,11 @@
             <goals><goal>unpack</goal></goals>
             <configuration>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <includes>network/mycelium/files/*,network/mycelium/backup/*</includes>
+              <includes>network/mycelium/files/*,network/mycelium/backup/*,network/mycelium/node/text/TextFile*</includes>
               <artifactItems>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>files</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>backup</artifactId></artifactItem>
+                <artifactItem><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -139,6 +139,7 @@ class ArchitectureIT {
                                         || to.equals("network.mycelium.node.command")
                                         || to.equals("network.mycelium.node.health")
                                         || to.equals("network.mycelium.node.login")
+                                        || to.equals("network.mycelium.node.text")
                                 ? null
                                 : "the shell knows what bundles bring, and no bundle"))
                 .isEmpty();
@@ -152,6 +153,7 @@ class ArchitectureIT {
                                         || to.startsWith("org.osgi.framework")
                                         || to.startsWith("org.apache.felix.framework")
                                         || to.startsWith("network.mycelium.launcher")
+                                        || to.equals("network.mycelium.node.text")
                                         || TOOLS.contains(to)
                                 ? null
                                 : "the launcher knows the JDK and the framework alone"))

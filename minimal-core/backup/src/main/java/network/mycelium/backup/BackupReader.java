@@ -52,6 +52,16 @@ public final class BackupReader {
         }
     }
 
+    /// Whether a passphrase decrypts the beginning of a locked backup.
+    public static boolean opens(Path file, char[] passphrase) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(ChunkCipher.MAGIC.length);
+            return new LockedInput(in, passphrase).read() >= 0;
+        } catch (BackupException e) {
+            return false;
+        }
+    }
+
     /// Reads all and checks it.
     ///
     /// @param room bytes that its files may have together

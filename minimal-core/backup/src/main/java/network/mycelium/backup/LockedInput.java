@@ -64,7 +64,7 @@ final class LockedInput extends InputStream {
         } catch (GeneralSecurityException e) {
             throw new BackupException(
                     first
-                            ? "The passphrase is another one, or the file is damaged at its beginning."
+                            ? "Wrong passphrase, or the file is damaged at its beginning."
                             : "It is cut off or damaged: take another backup.",
                     e);
         }

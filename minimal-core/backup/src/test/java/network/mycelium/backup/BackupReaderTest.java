@@ -60,7 +60,7 @@ class BackupReaderTest {
     @Test
     void another_passphrase_opens_nothing() throws IOException {
         Backups.write(file, Backups.SECRET);
-        refused(Optional.of("wrong".toCharArray()), "The passphrase is another one");
+        refused(Optional.of("wrong".toCharArray()), "Wrong passphrase");
         refused(Optional.empty(), "no passphrase was given");
     }
 

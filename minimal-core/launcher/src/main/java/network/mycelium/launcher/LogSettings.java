@@ -1,6 +1,7 @@
 package network.mycelium.launcher;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.node.text.TextFile;
 
 /// Where the log goes, and in which form: settings of `network.mycelium.node.log`. Their file is read here, for the log
 /// begins before there are bundles. `node config` tells what each means, and what is wrong in the file.
@@ -23,7 +25,12 @@ record LogSettings(String format, String output) {
     static LogSettings read(Path file) throws IOException {
         Map<String, String> values = new HashMap<>();
         if (Files.exists(file)) {
-            Matcher line = LINE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+            byte[] content;
+            // The node bundle reports a file that is too large or has invalid lines; the log starts regardless.
+            try (InputStream in = Files.newInputStream(file)) {
+                content = TextFile.toUtf8(in.readNBytes(TextFile.DEFAULT_LIMIT));
+            }
+            Matcher line = LINE.matcher(new String(content, StandardCharsets.ISO_8859_1));
             while (line.find()) {
                 values.put(line.group(1), line.group(2));
             }

@@ -1,10 +1,8 @@
 package network.mycelium.launcher;
 
-import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +16,7 @@ import network.mycelium.backup.BackupException;
 import network.mycelium.backup.BackupReader;
 import network.mycelium.backup.Manifest;
 import network.mycelium.backup.Restore;
+import network.mycelium.node.text.TextFile;
 
 /// `restore`: makes a node home of a backup. No node runs there before, so none can do it.
 ///
@@ -62,7 +61,7 @@ record RestoreCommand(Path home, Path file, String passphrase) {
 
     int run(PrintStream out) throws LaunchException {
         try {
-            Optional<char[]> secret = BackupReader.isLocked(file) ? Optional.of(secret()) : Optional.empty();
+            Optional<char[]> secret = BackupReader.isLocked(file) ? Optional.of(secret(out)) : Optional.empty();
             tell(new Restore(home, new BackupReader(file, secret)).run(), out);
             return ExitCode.OK;
         } catch (BackupException e) {
@@ -78,13 +77,13 @@ record RestoreCommand(Path home, Path file, String passphrase) {
 
     // A runtime without the module jdk.internal.le has no console where there is no terminal.
     @SuppressWarnings("SystemConsoleNull")
-    private char[] secret() throws IOException {
+    private char[] secret(PrintStream out) throws IOException {
         if (passphrase.equals("-")) {
-            return firstLine(System.in);
+            return firstLine(System.in, "the standard input", out);
         }
         if (!passphrase.isEmpty()) {
             try (InputStream in = Files.newInputStream(Path.of(passphrase))) {
-                return firstLine(in);
+                return firstLine(in, passphrase, out);
             }
         }
         Console console = System.console();
@@ -97,9 +96,29 @@ record RestoreCommand(Path home, Path file, String passphrase) {
         return typed;
     }
 
-    private static char[] firstLine(InputStream in) throws IOException {
-        String line = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
-        return line == null ? new char[0] : line.strip().toCharArray();
+    /// Earlier releases kept a byte order mark, and replaced each invalid byte with U+FFFD. Their backups still open.
+    private char[] firstLine(InputStream in, String name, PrintStream out) throws IOException {
+        byte[] line = TextFile.firstLineBytes(in, name);
+        String lenient = new String(line, StandardCharsets.UTF_8);
+        if (lenient.chars().anyMatch(c -> c == 0 || c == '\uFEFF' || c == '\uFFFD')) {
+            for (String earlier : earlierReadings(lenient, line)) {
+                if (BackupReader.opens(file, earlier.toCharArray())) {
+                    out.printf(
+                            "Warning: an earlier release misread the encoding of %s, so other passphrases may open this"
+                                    + " backup. Save the passphrase as UTF-8, create a new backup and delete this one.%n",
+                            name);
+                    return earlier.toCharArray();
+                }
+            }
+        }
+        return TextFile.decode(line, name).strip().toCharArray();
+    }
+
+    /// They ended the line at the first CR or LF byte. In UTF-16BE a zero byte precedes that.
+    private static List<String> earlierReadings(String lenient, byte[] line) {
+        String first = lenient.lines().findFirst().orElse("");
+        boolean isBigEndian = line[0] == (byte) 0xFE;
+        return isBigEndian ? List.of((first + '\0').strip(), first.strip()) : List.of(first.strip());
     }
 
     private void tell(Manifest backup, PrintStream out) {

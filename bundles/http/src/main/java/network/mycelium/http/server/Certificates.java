@@ -1,5 +1,6 @@
 package network.mycelium.http.server;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
@@ -29,6 +30,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.health.HealthCheck.Problem;
+import network.mycelium.node.text.TextFile;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /// The server's certificate and key, from PEM files; when these change they are read anew, within a few seconds. What
@@ -36,7 +38,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 public final class Certificates implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Certificates.class.getName());
     private static final Duration LOOK = Duration.ofSeconds(2);
-    private static final long MAX_BYTES = 256 << 10;
+    private static final int MAX_BYTES = 256 << 10;
     /// Of a key store in memory only.
     private static final String PASSWORD = "memory";
 
@@ -134,7 +136,7 @@ public final class Certificates implements AutoCloseable {
     }
 
     private List<X509Certificate> chain() throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(bounded(certificate))) {
+        try (InputStream in = new ByteArrayInputStream(certificateBytes())) {
             List<X509Certificate> chain = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                     .map(X509Certificate.class::cast)
                     .toList();
@@ -146,7 +148,7 @@ public final class Certificates implements AutoCloseable {
     }
 
     private PrivateKey key() throws IOException, GeneralSecurityException {
-        String text = Files.readString(bounded(key), StandardCharsets.US_ASCII);
+        String text = TextFile.read(key, MAX_BYTES);
         String begin = "-----BEGIN PRIVATE KEY-----";
         int from = text.indexOf(begin);
         int to = text.indexOf("-----END PRIVATE KEY-----");
@@ -170,11 +172,10 @@ public final class Certificates implements AutoCloseable {
         throw new GeneralSecurityException("%s holds no EC, RSA or Ed25519 key.".formatted(key));
     }
 
-    private static Path bounded(Path file) throws IOException {
-        if (Files.size(file) > MAX_BYTES) {
-            throw new IOException("%s is larger than %d bytes.".formatted(file, MAX_BYTES));
-        }
-        return file;
+    /// PEM as an editor saved it. DER, which begins with the tag of a sequence, stays as it is.
+    private byte[] certificateBytes() throws IOException {
+        byte[] content = TextFile.bytes(certificate, MAX_BYTES);
+        return content.length > 0 && content[0] == 0x30 ? content : TextFile.toUtf8(content);
     }
 
     private static boolean belongs(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {

@@ -2,7 +2,6 @@ package network.mycelium.containers.provider;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -13,6 +12,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.HexFormat;
 import network.mycelium.containers.images.trust.Signer;
+import network.mycelium.node.text.TextFile;
 
 /// Signatures of images by the keys of publishers, as bundles have them: `ed25519:` and the public key in Base64url.
 public final class ImageKeys {
@@ -29,7 +29,7 @@ public final class ImageKeys {
     /// @param publicKey its public half, `ed25519:…`
     /// @throws IOException if it is no such key, or not of that public half
     public static Signer read(Path file, String publicKey) throws IOException {
-        String pem = Files.readString(file).replaceAll("-----[A-Z ]+-----|\\s", "");
+        String pem = TextFile.read(file).replaceAll("-----[A-Z ]+-----|\\s", "");
         try {
             PrivateKey key = KeyFactory.getInstance("Ed25519")
                     .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(pem)));

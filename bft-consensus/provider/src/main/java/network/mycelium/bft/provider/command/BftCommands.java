@@ -34,6 +34,7 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.text.TextFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -262,7 +263,7 @@ public final class BftCommands implements CommandGroup {
 
     private Object propose(Arguments a) throws Exception {
         Statements said = NetworkIdentity.needed(statements);
-        said.publish(a.word(0), a.word(1), Files.readAllBytes(a.path(2)), LIFE);
+        said.publish(a.word(0), a.word(1), a.contentOf(a.word(2), TextFile.DEFAULT_LIMIT), LIFE);
         return said.told(a.word(0), a.word(1));
     }
 

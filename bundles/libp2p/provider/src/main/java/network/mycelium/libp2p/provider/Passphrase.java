@@ -1,6 +1,7 @@
 package network.mycelium.libp2p.provider;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
+import network.mycelium.node.text.TextFile;
 
 /// Locks a key with what its owner knows: AES-256-GCM under a key by PBKDF2 (RFC 8018, HMAC-SHA-256), so that a copy of
 /// the file alone is of no use. The locked form is [#MAGIC], salt, nonce, and what the cipher made.
@@ -33,8 +35,16 @@ final class Passphrase {
 
     private final char[] characters;
 
+    /// What earlier releases read from the same file: they kept a byte order mark.
+    private final char[] earlier;
+
     Passphrase(String text) {
+        this(text, text);
+    }
+
+    private Passphrase(String text, String earlier) {
         this.characters = text.toCharArray();
+        this.earlier = earlier.toCharArray();
     }
 
     /// @param file from [#VARIABLE]; null or empty: there is no passphrase
@@ -42,11 +52,18 @@ final class Passphrase {
         if (file == null || file.isEmpty()) {
             return Optional.empty();
         }
-        String text = Files.readString(Path.of(file)).lines().findFirst().orElse("");
+        byte[] line;
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            line = TextFile.firstLineBytes(in, file);
+        }
+        String verbatim = new String(line, StandardCharsets.UTF_8);
+        // Earlier releases took any valid UTF-8, so keys may be locked with NUL characters.
+        boolean hasNul = verbatim.indexOf(0) >= 0 && Arrays.equals(verbatim.getBytes(StandardCharsets.UTF_8), line);
+        String text = hasNul ? verbatim : TextFile.decode(line, file);
         if (text.isEmpty()) {
             throw new IOException("%s, which %s names, has no passphrase on its first line".formatted(file, VARIABLE));
         }
-        return Optional.of(new Passphrase(text));
+        return Optional.of(new Passphrase(text, verbatim));
     }
 
     static boolean isLocked(byte[] file) {
@@ -86,6 +103,9 @@ final class Passphrase {
         try {
             return cipher(Cipher.DECRYPT_MODE, salt, nonce).doFinal(sealed);
         } catch (AEADBadTagException e) {
+            if (!Arrays.equals(characters, earlier)) {
+                return new Passphrase(new String(earlier)).unlock(file);
+            }
             throw new IOException("the passphrase is wrong, or the file was changed", e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Every Java has AES-GCM and PBKDF2", e);

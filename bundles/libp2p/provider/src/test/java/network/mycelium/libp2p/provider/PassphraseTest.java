@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import network.mycelium.libp2p.core.keys.NodeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,5 +70,16 @@ class PassphraseTest {
         Path file = temp.resolve("passphrase");
         Files.writeString(file, "\n");
         assertThatThrownBy(() -> Passphrase.read(file.toString())).hasMessageContaining(Passphrase.VARIABLE);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_byte_order_mark_is_no_part_of_the_passphrase_but_opens_a_key_that_was_locked_with_it() throws Exception {
+        Path file = Files.writeString(temp.resolve("passphrase"), "\uFEFFopen sesame\r\n");
+        Passphrase read = Passphrase.read(file.toString()).orElseThrow();
+        byte[] key = {1, 2, 3};
+
+        assertThat(new Passphrase("open sesame").unlock(read.lock(key))).isEqualTo(key);
+        assertThat(read.unlock(new Passphrase("\uFEFFopen sesame").lock(key))).isEqualTo(key);
     }
 }

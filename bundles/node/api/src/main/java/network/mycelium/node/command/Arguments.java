@@ -1,9 +1,7 @@
 package network.mycelium.node.command;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,10 +13,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mycelium.node.text.TextFile;
 
 /// The words after a command: options that begin with `--`, and the rest. After a `--` alone all are words.
 public final class Arguments {
-    private static final int MAX_LINE = 64 << 10;
+    private static final String STANDARD_INPUT = "the standard input";
     /// A scheme has two letters at least: one letter is a drive.
     private static final Pattern URL = Pattern.compile("[a-z][a-z0-9+.-]+:");
 
@@ -183,48 +182,35 @@ public final class Arguments {
         return input;
     }
 
-    /// What stands in a file of this machine, or comes by standard input if it is called `-`: the first line of it. So
-    /// nobody sees a secret in the list of processes.
+    /// Reads the first line of a file on this host, or of the standard input for `-`, without the spaces around it.
+    /// This keeps a secret out of the process list.
+    ///
+    /// @throws IOException if the line is not text that [TextFile] accepts
     public String firstLineOf(String file) throws IOException {
-        if (!file.equals("-")) {
-            Path path = path(file);
-            try (InputStream in = Files.newInputStream(path)) {
-                return firstLine(in, path.toString());
-            }
+        if (file.equals("-")) {
+            return TextFile.firstLine(input, STANDARD_INPUT).strip();
         }
-        return firstLine(input, "the standard input");
+        Path path = path(file);
+        try (InputStream in = Files.newInputStream(path)) {
+            return TextFile.firstLine(in, path.toString()).strip();
+        }
     }
 
-    /// All that stands in a file of this machine, or comes by standard input if it is called `-`.
+    /// Reads the bytes of a file on this host, or of the standard input for `-`.
     ///
     /// @param limit bytes at most
     /// @throws IOException if it is longer, or cannot be read
     public byte[] contentOf(String file, int limit) throws IOException {
-        if (file.equals("-")) {
-            return content(input, "the standard input", limit);
-        }
-        Path path = path(file);
-        try (InputStream in = Files.newInputStream(path)) {
-            return content(in, path.toString(), limit);
-        }
+        return file.equals("-") ? TextFile.bytes(input, STANDARD_INPUT, limit) : TextFile.bytes(path(file), limit);
     }
 
-    private static byte[] content(InputStream in, String from, int limit) throws IOException {
-        byte[] content = in.readNBytes(limit + 1);
-        if (content.length > limit) {
-            throw new IOException("%s has more than %d bytes".formatted(from, limit));
-        }
-        return content;
-    }
-
-    private static String firstLine(InputStream in, String from) throws IOException {
-        var line = new ByteArrayOutputStream();
-        for (int b; (b = in.read()) >= 0 && b != '\n' && b != '\r'; ) {
-            if (line.size() == MAX_LINE) {
-                throw new IOException("The first line of %s is longer than %d bytes".formatted(from, MAX_LINE));
-            }
-            line.write(b);
-        }
-        return line.toString(StandardCharsets.UTF_8).strip();
+    /// Reads a text file on this host, or the standard input for `-`, as [TextFile#decode] does.
+    ///
+    /// @param limit bytes at most
+    /// @throws IOException if it is longer, is not text, or cannot be read
+    public String textOf(String file, int limit) throws IOException {
+        return TextFile.decode(
+                contentOf(file, limit),
+                file.equals("-") ? STANDARD_INPUT : path(file).toString());
     }
 }

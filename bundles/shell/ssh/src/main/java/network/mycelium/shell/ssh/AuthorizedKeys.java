@@ -1,11 +1,12 @@
 package network.mycelium.shell.ssh;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -17,6 +18,9 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.node.health.HealthCheck.Finding;
+import network.mycelium.node.health.HealthCheck.Problem;
+import network.mycelium.node.text.TextFile;
 import org.apache.sshd.common.AttributeRepository.AttributeKey;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -26,10 +30,11 @@ import org.apache.sshd.server.session.ServerSession;
 
 /// Who may log in: the keys in `authorized_keys`, in OpenSSH's format. The file is read anew at each login, so a key
 /// that is taken out is out at once. A file that others could write, itself or by its folder, lets nobody in; a line
-/// that is not understood lets that key not in. Why is told in the log, once for each state of the file.
+/// that is not understood lets that key not in. Health reports why, and so does the log, once for each state of
+/// the file.
 final class AuthorizedKeys implements PublickeyAuthenticator {
     private static final Logger LOG = System.getLogger(AuthorizedKeys.class.getName());
-    private static final long MAX_FILE = 1 << 20;
+    private static final int MAX_FILE = 1 << 20;
     /// What the key of a session may do.
     static final AttributeKey<Grant> GRANT = new AttributeKey<>();
 
@@ -72,6 +77,17 @@ final class AuthorizedKeys implements PublickeyAuthenticator {
                 .findFirst();
     }
 
+    /// The number of keys, and a problem for each line or file that is not accepted.
+    Finding check() {
+        List<String> problems = new ArrayList<>();
+        int count = read(problems).size();
+        return new Finding(
+                count + " authorized keys",
+                problems.stream()
+                        .map(problem -> new Problem(problem, "correct the file; it is read again at each login"))
+                        .toList());
+    }
+
     private List<Entry> entries() {
         List<String> problems = new ArrayList<>();
         List<Entry> entries = read(problems);
@@ -96,14 +112,13 @@ final class AuthorizedKeys implements PublickeyAuthenticator {
             checkPrivate(real);
             checkPrivate(real.getParent());
             checkPrivate(file.toAbsolutePath().getParent());
-            if (Files.size(real) > MAX_FILE) {
-                throw new IOException("it is larger than %d bytes".formatted(MAX_FILE));
-            }
-            List<String> lines = Files.readAllLines(real, StandardCharsets.UTF_8);
+            // One character for each byte: an invalid line must not lock out the keys of the other lines.
+            List<String> lines = new String(TextFile.toUtf8(TextFile.bytes(real, MAX_FILE)), ISO_8859_1)
+                    .lines()
+                    .toList();
             for (int i = 0; i < lines.size(); i++) {
-                String line = lines.get(i).strip();
-                if (!line.isEmpty() && !line.startsWith("#")) {
-                    add(line, i + 1, entries, problems);
+                if (!lines.get(i).strip().startsWith("#")) {
+                    add(lines.get(i).getBytes(ISO_8859_1), i + 1, entries, problems);
                 }
             }
         } catch (IOException e) {
@@ -113,8 +128,12 @@ final class AuthorizedKeys implements PublickeyAuthenticator {
         return entries;
     }
 
-    private void add(String line, int number, List<Entry> entries, List<String> problems) {
+    private void add(byte[] raw, int number, List<Entry> entries, List<String> problems) {
         try {
+            String line = TextFile.decodeLine(raw).strip();
+            if (line.isEmpty() || line.startsWith("#")) {
+                return;
+            }
             KeyLine parts = KeyLine.parse(line);
             KeyOptions options = KeyOptions.parse(parts.options(), ZoneId.systemDefault());
             PublicKey key = PublicKeyEntry.parsePublicKeyEntry(parts.key())

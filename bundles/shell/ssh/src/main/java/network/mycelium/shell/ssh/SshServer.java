@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import network.mycelium.node.health.HealthCheck;
 import network.mycelium.shell.Shell;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.server.keyprovider.SimpleGeneratorHostKeyProvider;
@@ -21,9 +22,12 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 /// file nobody gets in. The host key is made at the first start and kept in `state/ssh-host.key`.
 ///
 /// Off unless the component `ssh` is loaded.
-@Component(service = SshServer.class, immediate = true, configurationPid = SshServer.PID)
+@Component(
+        service = {SshServer.class, HealthCheck.class},
+        immediate = true,
+        configurationPid = SshServer.PID)
 @Designate(ocd = SshServer.Config.class)
-public final class SshServer {
+public final class SshServer implements HealthCheck {
     static final String PID = "network.mycelium.shell.ssh";
     private static final Logger LOG = System.getLogger(SshServer.class.getName());
 
@@ -38,12 +42,14 @@ public final class SshServer {
 
     private final org.apache.sshd.server.SshServer server;
     private final Path portFile;
+    private final AuthorizedKeys keys;
 
     @Activate
     public SshServer(BundleContext context, Config config, @Reference Shell shell, @Reference Places places)
             throws IOException {
         Path home = Path.of(context.getProperty("mycelium.home"));
         this.portFile = home.resolve("run/ssh-port");
+        this.keys = new AuthorizedKeys(home.resolve("config/authorized_keys"));
         // SSHD asks the context class loader for its parts.
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(SshServer.class.getClassLoader());
@@ -55,7 +61,7 @@ public final class SshServer {
             hostKey.setAlgorithm(KeyUtils.EC_ALGORITHM);
             hostKey.setKeySize(256);
             server.setKeyPairProvider(hostKey);
-            server.setPublickeyAuthenticator(new AuthorizedKeys(home.resolve("config/authorized_keys")));
+            server.setPublickeyAuthenticator(keys);
             server.setPasswordAuthenticator(null);
             server.setKeyboardInteractiveAuthenticator(null);
             server.setShellFactory(channel -> new SshSession(shell, places, ""));
@@ -66,6 +72,16 @@ public final class SshServer {
         }
         Files.writeString(portFile, Integer.toString(server.getPort()));
         LOG.log(Level.INFO, "SSH listens on {0}:{1}", config.host(), Integer.toString(server.getPort()));
+    }
+
+    @Override
+    public String name() {
+        return "ssh";
+    }
+
+    @Override
+    public Finding look() {
+        return keys.check();
     }
 
     @Deactivate

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -84,6 +85,20 @@ class AuthorizedKeysTest {
         assertThat(grant.options().access()).isEqualTo(Access.FULL);
         assertThat(grant.options().terminal()).isTrue();
         assertThat(find(line).orElseThrow().name()).isEqualTo(grant.fingerprint());
+    }
+
+    @Test
+    void a_byte_order_mark_is_read_and_a_line_in_another_encoding_costs_only_its_key() throws Exception {
+        assertThat(find("\uFEFF" + line)).isPresent();
+        assertThat(keys.check().problems()).isEmpty();
+
+        Files.writeString(file, "# Büro\n%s Köln\n%s office\n".formatted(line, line), StandardCharsets.ISO_8859_1);
+        assertThat(keys.find(pair.getPublic(), HERE, Instant.now()).map(Grant::name))
+                .contains("office");
+        assertThat(keys.check().problems())
+                .singleElement()
+                .asString()
+                .contains("line 2 of " + file, "invalid UTF-8 at column " + (line.length() + 3));
     }
 
     @Test

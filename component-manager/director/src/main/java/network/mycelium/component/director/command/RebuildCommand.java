@@ -2,7 +2,6 @@ package network.mycelium.component.director.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -124,7 +123,7 @@ public final class RebuildCommand implements CommandGroup {
         if (!a.has("--code")) {
             return List.of();
         }
-        return new String(a.contentOf(a.option("--code", ""), LONGEST), StandardCharsets.UTF_8)
+        return a.textOf(a.option("--code", ""), LONGEST)
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))

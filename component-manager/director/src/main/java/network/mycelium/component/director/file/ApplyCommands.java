@@ -2,7 +2,6 @@ package network.mycelium.component.director.file;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -169,11 +168,10 @@ public final class ApplyCommands implements CommandGroup {
         if (isAsked && (a.has("--json") || file.equals(INPUT))) {
             throw new UsageException("Nobody can be asked here: add --plan to look, or --yes to do it.");
         }
-        byte[] content = a.contentOf(file, StateFile.MAX_SIZE);
         return StateFile.parse(
                 file.equals(INPUT)
                         ? "the standard input"
                         : String.valueOf(Path.of(file).getFileName()),
-                new String(content, StandardCharsets.UTF_8));
+                a.textOf(file, StateFile.MAX_SIZE));
     }
 }

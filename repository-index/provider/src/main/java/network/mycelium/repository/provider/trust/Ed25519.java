@@ -24,6 +24,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Set;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.node.text.TextFile;
 
 /// Ed25519 (RFC 8032) keys and signatures by the JDK. A key's id is `ed25519:` and the 32 public bytes in
 /// Base64url.
@@ -111,7 +112,7 @@ public final class Ed25519 {
     }
 
     public static Signer read(Path file) throws GeneralSecurityException, IOException {
-        String pem = Files.readString(file).strip();
+        String pem = TextFile.read(file).strip();
         if (!pem.startsWith(PEM_HEAD) || !pem.endsWith(PEM_TAIL)) {
             throw new GeneralSecurityException(file + " is no PKCS #8 private key in PEM");
         }

@@ -1,7 +1,6 @@
 package network.mycelium.containers.provider.command;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.text.TextFile;
 
 /// The words after `deploy` as fields of a document.
 final class DeploymentWords {
@@ -56,7 +56,7 @@ final class DeploymentWords {
                 throw new UsageException("The file names the image and the deployment; leave out the other.");
             }
             Path file = a.path(a.option("--file", ""));
-            return Document.parse(Files.readString(file)).fields();
+            return Document.parse(TextFile.read(file)).fields();
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         String image = a.option("--image", a.option(VM, ""));
@@ -87,12 +87,12 @@ final class DeploymentWords {
             machine.put("diskGiB", a.number("--disk", 0));
         }
         if (a.has("--user-data")) {
-            machine.put("userData", Files.readString(a.path(a.option("--user-data", ""))));
+            machine.put("userData", TextFile.read(a.path(a.option("--user-data", ""))));
         }
         if (a.has("--ssh-key")) {
             List<String> keys = new ArrayList<>();
             for (String file : a.all("--ssh-key")) {
-                keys.addAll(Files.readString(a.path(file))
+                keys.addAll(TextFile.read(a.path(file))
                         .lines()
                         .filter(line -> !line.isBlank())
                         .toList());

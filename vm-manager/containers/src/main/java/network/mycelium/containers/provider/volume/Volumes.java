@@ -25,6 +25,7 @@ import network.mycelium.ipfs.ContentCopies;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.node.text.TextFile;
 import network.mycelium.spores.Coordination;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -185,7 +186,8 @@ public final class Volumes {
 
     /// Read each time, so that the operator need restart nothing.
     private HostPaths permitted() throws IOException {
-        List<String> lines = Files.exists(permitted) ? Files.readAllLines(permitted) : List.of();
+        List<String> lines =
+                Files.exists(permitted) ? TextFile.read(permitted).lines().toList() : List.of();
         try {
             return HostPaths.of(lines.stream()
                     .map(String::strip)

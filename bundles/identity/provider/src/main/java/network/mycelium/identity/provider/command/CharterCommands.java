@@ -31,6 +31,7 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.text.TextFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -108,7 +109,7 @@ public final class CharterCommands implements CommandGroup {
             case "new-codes" -> newCodes(office, a, out);
             case "check-code" -> checkCode(office, a);
             case "export" -> export(office, a.word(1), a.path(2));
-            case "import" -> state(office.take(Files.readAllBytes(a.path(1))));
+            case "import" -> state(office.take(NetworkArguments.document(a.path(1))));
             default -> throw new UsageException("A charter cannot be %s.\n%s".formatted(a.word(0), USAGE));
         };
     }
@@ -226,7 +227,7 @@ public final class CharterCommands implements CommandGroup {
                 throw new UsageException("A time is like 2026-05-01T12:00:00Z, not " + what, e);
             }
         }
-        return new Keep(null, Set.copyOf(Files.readAllLines(a.path(what))), revocations);
+        return new Keep(null, Set.copyOf(TextFile.read(a.path(what)).lines().toList()), revocations);
     }
 
     private static Object change(Charters office, Change change, Arguments a, PrintStream out) throws Exception {
@@ -266,7 +267,7 @@ public final class CharterCommands implements CommandGroup {
     }
 
     private Object signExported(Path file, List<String> codes) throws Exception {
-        NetworkIdentity.ExportedCharter exported = identity.signExported(Files.readAllBytes(file), codes);
+        NetworkIdentity.ExportedCharter exported = identity.signExported(NetworkArguments.document(file), codes);
         if (!codes.isEmpty()) {
             AtomicFiles.write(file, exported.file());
         }

@@ -94,7 +94,7 @@ public final class DecisionCommands implements CommandGroup {
             case "admit" -> admit(a);
             case "enter" ->
                 "This node is a member of %s."
-                        .formatted(identity.enter(Files.readAllBytes(a.path(0)), a.word(1, Multiaddr::parse))
+                        .formatted(identity.enter(NetworkArguments.document(a.path(0)), a.word(1, Multiaddr::parse))
                                 .name());
             case "prove" -> prove(a);
             case "verify-proof" -> verify(a);
@@ -138,9 +138,9 @@ public final class DecisionCommands implements CommandGroup {
     }
 
     private Object verify(Arguments a) throws Exception {
-        Proven proven = identity.verify(Files.readAllBytes(a.path(0)));
+        Proven proven = identity.verify(NetworkArguments.document(a.path(0)));
         if (a.has("--genesis")) {
-            String network = Hash.sha256(Files.readAllBytes(a.path(a.option("--genesis", ""))))
+            String network = Hash.sha256(NetworkArguments.document(a.path(a.option("--genesis", ""))))
                     .toString();
             if (!network.equals(proven.network().id())) {
                 throw new UsageException("The proof is of the network %s, not of %s."

@@ -204,7 +204,7 @@ public final class MembershipCommands implements CommandGroup {
 
     private Object recoverNetwork(Arguments arguments) throws Exception {
         Network network = identity.recoverNetwork(
-                Files.readAllBytes(arguments.path(0)),
+                NetworkArguments.document(arguments.path(0)),
                 arguments.word(1, Multiaddr::parse),
                 arguments.option("--name", "recovered"),
                 NetworkArguments.codes(arguments));

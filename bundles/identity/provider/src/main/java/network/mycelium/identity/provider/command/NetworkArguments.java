@@ -15,9 +15,12 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.text.TextFile;
 
 /// What the commands of scope `network` have in common in their words.
 final class NetworkArguments {
+    private static final int MAX_DOCUMENT = 16 << 20;
+
     private NetworkArguments() {}
 
     /// The recovery codes that a command is given: each line of the file of `--code`, or one of the standard input.
@@ -30,10 +33,16 @@ final class NetworkArguments {
         if (from.equals("-")) {
             return List.of(arguments.firstLineOf(from));
         }
-        return Files.readAllLines(arguments.path(from)).stream()
+        return TextFile.read(arguments.path(from))
+                .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();
+    }
+
+    /// Reads a signed document: a genesis, an exported charter, a proposal or a proof.
+    static byte[] document(Path file) throws IOException {
+        return TextFile.bytes(file, MAX_DOCUMENT);
     }
 
     /// A member by its name or peer id, one that it had before too, and revoked ones.

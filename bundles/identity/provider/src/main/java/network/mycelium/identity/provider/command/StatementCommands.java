@@ -78,7 +78,7 @@ public final class StatementCommands implements CommandGroup {
             case "approve" -> approve(said, a.word(0), a.word(1));
             case "endorse" -> a.has("--signed-by") ? endorseAll(said, a.option("--signed-by", "")) : endorse(said, a);
             case "export-proposal" -> export(said, a);
-            case "import-proposal" -> table(said.take(Files.readAllBytes(a.path(0))));
+            case "import-proposal" -> table(said.take(NetworkArguments.document(a.path(0))));
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
     }

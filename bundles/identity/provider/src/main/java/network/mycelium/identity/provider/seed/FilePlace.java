@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.core.seed.SeedText;
+import network.mycelium.node.text.TextFile;
 
 /// A file, or a folder with one of a certain name in it, such as a USB stick.
 ///
@@ -50,12 +50,8 @@ final class FilePlace implements Place {
     }
 
     private static Optional<String> text(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(SeedText.MAX_SIZE + 1);
-            if (bytes.length > SeedText.MAX_SIZE) {
-                throw new IOException(file + " is longer than a seed spore may be, 64 KiB");
-            }
-            return Optional.of(new String(bytes, StandardCharsets.UTF_8)).filter(text -> !text.isBlank());
+        try {
+            return Optional.of(TextFile.read(file, SeedText.MAX_SIZE)).filter(text -> !text.isBlank());
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }

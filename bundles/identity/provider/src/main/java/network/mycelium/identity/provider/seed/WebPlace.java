@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import network.mycelium.identity.core.seed.SeedText;
+import network.mycelium.node.text.TextFile;
 
 /// A document on a web server, read by GET and written by PUT with a condition (RFC 9110, section 13).
 ///
@@ -101,7 +102,7 @@ final class WebPlace implements Place {
             if (bytes.length > SeedText.MAX_SIZE) {
                 throw new IOException("what is there is longer than a seed spore may be, 64 KiB");
             }
-            return new String(bytes, StandardCharsets.UTF_8);
+            return TextFile.decode(bytes, "the seed spore");
         }
     }
 

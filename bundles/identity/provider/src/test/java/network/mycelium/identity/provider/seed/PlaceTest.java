@@ -116,7 +116,7 @@ class PlaceTest {
     @Test
     void what_is_too_long_is_not_read_whole() throws Exception {
         Path file = Files.writeString(temp.resolve("long"), "x".repeat(SeedText.MAX_SIZE + 1));
-        assertThatThrownBy(() -> Place.of(file.toUri(), "").read()).hasMessageContaining("64 KiB");
+        assertThatThrownBy(() -> Place.of(file.toUri(), "").read()).hasMessageContaining("more than 65536 bytes");
         // Without an end.
         server.answer("/endless", exchange -> {
             exchange.sendResponseHeaders(200, 0);

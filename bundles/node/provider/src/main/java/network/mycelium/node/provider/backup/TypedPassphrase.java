@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.login.CallerStreams;
+import network.mycelium.node.text.TextFile;
 
 /// Asks for a passphrase that is not shown while it is typed, and asks again, for nobody sees a slip of the finger.
 /// Where there is no terminal it is the first line of the input.
@@ -46,6 +47,6 @@ final class TypedPassphrase {
         }
         out.write("\r\n".getBytes(StandardCharsets.UTF_8));
         out.flush();
-        return typed.toString(StandardCharsets.UTF_8).strip();
+        return TextFile.decode(typed.toByteArray(), "The typed passphrase").strip();
     }
 }

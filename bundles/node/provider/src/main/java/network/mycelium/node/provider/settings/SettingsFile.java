@@ -1,21 +1,19 @@
 package network.mycelium.node.provider.settings;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import network.mycelium.node.text.TextFile;
 
-/// The text of one file of settings: UTF-8, one `key = value` a line; lines that begin with `#` and empty ones say
-/// nothing. A value is what follows the first `=`, without the spaces around it; quotes around it are taken off, so
+/// The text of one file of settings, see [TextFile]: one `key = value` a line. Comments (`#`) and empty lines are
+/// skipped. A value is what follows the first `=`, without the spaces around it; quotes around it are taken off, so
 /// that
 /// a value may begin or end with spaces. Every line is kept as it was written, also those that are wrong.
 final class SettingsFile {
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
-
     /// What a line says.
     ///
     /// @param line from 1 on
@@ -46,7 +44,8 @@ final class SettingsFile {
     }
 
     /// Reads any bytes whatever: what is wrong with them is among the [mistakes][#mistakes].
-    static SettingsFile parse(byte[] content) {
+    static SettingsFile parse(byte[] saved) {
+        byte[] content = TextFile.toUtf8(saved);
         List<byte[]> lines = new ArrayList<>();
         int start = 0;
         for (int i = 0; i < content.length; i++) {
@@ -64,18 +63,11 @@ final class SettingsFile {
     private void read(int number, byte[] raw) {
         String text;
         try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(raw))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            mistakes.add(new Mistake(number, "it is not text in UTF-8"));
+            text = TextFile.decodeLine(raw).strip();
+        } catch (IOException e) {
+            mistakes.add(new Mistake(number, e.getMessage().replaceFirst("\\.$", "")));
             return;
         }
-        if (number == 1 && !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK) {
-            text = text.substring(1);
-        }
-        text = text.strip();
         if (text.isEmpty() || text.startsWith("#")) {
             return;
         }

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.node.text.TextFile;
 
 /// The files `PID.conf` of a node's `config/`. Callers see to it that one of them changes a file at a time.
 final class SettingsFolder {
@@ -154,7 +155,7 @@ final class SettingsFolder {
                     "'" + pid + "' is no pid: it takes letters, digits, dots, dashes and ~, 200 at most.");
         }
         Path file = folder.resolve(pid + SUFFIX);
-        byte[] before = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        byte[] before = Files.exists(file) ? TextFile.bytes(file, MAX_FILE_BYTES) : new byte[0];
         byte[] after = change.apply(SettingsFile.parse(before)).bytes();
         if (after.length > MAX_FILE_BYTES) {
             throw new IllegalArgumentException(name(pid) + " may have " + MAX_FILE_BYTES + " bytes at most.");

@@ -76,10 +76,20 @@ class SettingsFileTest {
     void bytes_that_are_no_text_are_told_and_kept() {
         byte[] bytes = "a=1\nb=\u00ff\nc=3\n".getBytes(StandardCharsets.ISO_8859_1);
         SettingsFile file = SettingsFile.parse(bytes);
-        assertThat(file.mistakes()).containsExactly(new SettingsFile.Mistake(2, "it is not text in UTF-8"));
+        assertThat(file.mistakes()).singleElement().satisfies(mistake -> {
+            assertThat(mistake.line()).isEqualTo(2);
+            assertThat(mistake.problem()).startsWith("invalid UTF-8 at column 3. Save the file as UTF-8");
+        });
         assertThat(values(file)).isEqualTo(Map.of("a", "1", "c", "3"));
         assertThat(file.bytes()).isEqualTo(bytes);
         assertThat(values(file("\uFEFFa=1"))).isEqualTo(Map.of("a", "1"));
+    }
+
+    @Test
+    void utf_16_and_cr_line_ends_are_read_and_a_change_saves_utf_8() {
+        SettingsFile file = SettingsFile.parse("\uFEFF# comment\rname = Köln\r".getBytes(StandardCharsets.UTF_16LE));
+        assertThat(values(file)).isEqualTo(Map.of("name", "Köln"));
+        assertThat(text(file.with("a", "1"))).isEqualTo("# comment\nname = Köln\na = 1\n");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package network.mycelium.shell.provider.script;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Hashtable;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.text.TextFile;
 import network.mycelium.shell.provider.command.KnownCommand;
 import org.apache.felix.gogo.jline.Builtin;
 import org.apache.felix.gogo.jline.Procedural;
@@ -148,7 +148,7 @@ public final class GogoCommands {
             throw new UsageException(usage("source"));
         }
         Path file = session.currentDir().resolve(String.valueOf(arguments.getFirst()));
-        String script = Files.readString(file);
+        String script = TextFile.read(file);
         ScriptSession scripts = ScriptSession.of(session);
         scripts.host().sourced(file, script);
         Object outerName = session.put("0", file.toString());
