@@ -44,5 +44,17 @@ public interface DesiredKind {
         /// @param force also where it does nothing now, as [Director#direct]
         /// @throws Exception whose message says why it cannot be done, and what to do
         void run(boolean force) throws Exception;
+
+        /// The directive that [#run] would sign, if it signs one. The placement of all of them is checked before
+        /// anything is signed.
+        default Optional<Directive> directive() {
+            return Optional.empty();
+        }
+
+        /// Does the steps of [#run] that can fail and sign nothing, such as resolving an image. It is called for all
+        /// parts of a file before the first one is run, and not for `--plan`.
+        ///
+        /// @throws Exception whose message says why the change cannot be made
+        default void prepare() throws Exception {}
     }
 }

@@ -44,6 +44,21 @@ public interface Director {
     /// @throws RefusedException also if something else is directed now, see [RefusedException#isOutdated]
     Directive replace(Optional<Directive> read, Directive directive, boolean force) throws RefusedException;
 
+    /// Why [#direct] would refuse directives that are signed one after the other. Nothing is signed.
+    ///
+    /// @param newRoles roles that members are about to take, so that it is no objection that none has them yet
+    /// @return the objections by [Directive#key], for those that have some
+    default Map<String, List<String>> objections(List<Directive> planned, Set<String> newRoles, boolean force) {
+        return Map.of();
+    }
+
+    /// Which of these components, each `NAME[@VERSIONS]`, no index lists.
+    ///
+    /// @return for each of those, a sentence that says what is available
+    default Map<String, String> unlisted(Set<String> specs) {
+        return Map.of();
+    }
+
     /// Makes a directive of the one that holds. It is made again whenever somebody else changed that meanwhile, so
     /// both changes hold in the end.
     ///

@@ -1,5 +1,6 @@
 package network.mycelium.identity;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.command.ServiceMissingException;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// This node's place in a network. While it has one, every connection proves that both ends are members before
@@ -97,6 +99,17 @@ public interface NetworkIdentity {
 
     Optional<Member> member(PeerId peer);
 
+    /// Guards a protocol: a handler calls this before it reads a request.
+    ///
+    /// @throws IOException if the peer is not a member in good standing with at least that access
+    default void require(PeerId peer, Access least) throws IOException {
+        if (member(peer)
+                .filter(member -> !member.revoked() && member.access().compareTo(least) >= 0)
+                .isEmpty()) {
+            throw new IOException("%s is refused: this protocol requires %s access".formatted(peer, least.text()));
+        }
+    }
+
     /// The member that somebody names by its name or peer id; none that was revoked.
     ///
     /// @throws IllegalArgumentException if there is none, or several
@@ -121,7 +134,7 @@ public interface NetworkIdentity {
     /// @throws IllegalArgumentException if it is not there, with what to do
     static <T> T needed(T service) {
         if (service == null) {
-            throw new IllegalArgumentException(
+            throw new ServiceMissingException(
                     "This node belongs to no network; `network init` makes one, `network join` joins one.");
         }
         return service;

@@ -37,6 +37,15 @@ public interface Quorum {
     /// @throws IdentityException INVALID if it cannot be said
     byte[] draft(String kind, String key, byte[] body, Duration life) throws IdentityException;
 
+    /// The same statement under the present charter, for a proposal that was made under an earlier one. Every node
+    /// derives the same bytes.
+    ///
+    /// @return empty if it is of the present charter, was overtaken, or is no longer for the validators to decide
+    /// @throws IdentityException INVALID if it is no statement
+    default Optional<byte[]> reissued(byte[] document) throws IdentityException {
+        return Optional.empty();
+    }
+
     /// Why this node should not sign a document now; empty if it may.
     ///
     /// @throws IdentityException INVALID if it is no statement

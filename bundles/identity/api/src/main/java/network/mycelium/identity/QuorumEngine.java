@@ -1,5 +1,6 @@
 package network.mycelium.identity;
 
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// Has the validators vote on what the charter leaves to them, in one order for all. Whoever can do that registers this
@@ -17,4 +18,19 @@ public interface QuorumEngine {
     /// @param document SHA-256 of the statement: 64 hexadecimal digits
     /// @throws IdentityException if that cannot be done now
     void vote(String document, boolean yes) throws IdentityException;
+
+    /// The progress of the vote on a statement, for people. It must not block.
+    ///
+    /// @param document SHA-256 of the statement: 64 hexadecimal digits
+    /// @return empty if it is not being voted on
+    default Optional<String> progress(String document) {
+        return Optional.empty();
+    }
+
+    /// Whether the validators refused a statement. It must not block.
+    ///
+    /// @param document SHA-256 of the statement: 64 hexadecimal digits
+    default boolean isRefused(String document) {
+        return false;
+    }
 }

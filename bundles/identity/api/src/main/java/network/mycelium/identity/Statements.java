@@ -69,6 +69,27 @@ public interface Statements {
     /// What still lacks signatures.
     List<Statement> proposals();
 
+    /// A statement that lacks signatures, with its progress.
+    ///
+    /// @param id SHA-256 of the document: 64 hexadecimal digits
+    /// @param state what it waits for
+    /// @param approvable whether this node has not signed it and has no objection to it
+    record Proposal(String id, Statement statement, String state, boolean approvable) {}
+
+    /// As [#proposals], with the id and the state of each.
+    default List<Proposal> pending() {
+        return proposals().stream()
+                .map(statement -> new Proposal("", statement, "", true))
+                .toList();
+    }
+
+    /// As [#approve(String,String)], for the proposal that the caller has read and no rival of it.
+    ///
+    /// @param id the beginning of [Proposal#id]; empty for any
+    default Statement approve(String kind, String key, String id) throws IdentityException {
+        return approve(kind, key);
+    }
+
     /// Whether what was said last about something lacks signatures.
     default boolean waits(String kind, String key) {
         return proposals().stream()

@@ -1,5 +1,6 @@
 package network.mycelium.node.command;
 
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// What commands need and what comes a moment after its bundle, such as the place of a node in its network: a
@@ -15,4 +16,11 @@ public interface Readiness {
 
     /// Why it is not there, and what to do, in whole sentences.
     String problem();
+
+    /// Explains a [ServiceMissingException] whose own message would name the wrong cause on this node.
+    ///
+    /// @return whole sentences; empty to keep the exception's message
+    default Optional<String> whyMissing() {
+        return Optional.empty();
+    }
 }

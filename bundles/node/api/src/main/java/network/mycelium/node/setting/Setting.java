@@ -52,6 +52,25 @@ public record Setting(
                         .toList();
     }
 
+    /// Checks a value before it is written or signed: as [#value] does, and against the format that the description
+    /// declares, such as `(format: off | size)`. Stored values are read by [#value] alone, so that the component
+    /// decides how to fail safely.
+    ///
+    /// @throws IllegalArgumentException if the text is invalid, with what is expected
+    public void check(String text) {
+        value(text);
+        if (text.isBlank() && (several || standard.isEmpty())) {
+            return;
+        }
+        ValueFormat format = ValueFormat.of(meaning);
+        for (String one : several ? text.split(",", -1) : new String[] {text}) {
+            if (!format.accepts().test(one.strip())) {
+                throw new IllegalArgumentException("%s takes %s%s"
+                        .formatted(name, format.expected(), isSecret() ? "" : ", not " + shown(one.strip())));
+            }
+        }
+    }
+
     /// A value as Configuration Admin takes it: an array where there are several.
     public static Object property(Object value) {
         if (!(value instanceof Collection<?> several)) {
