@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A network runs what a file says: applied from where its operator stands, written from what there is, and taken back.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class ApplyIT {
     private static final String FILE = """
             {

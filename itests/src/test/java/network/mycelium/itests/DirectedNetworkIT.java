@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Networks of real nodes, each a process: they join, are directed, load from each other, and lose members to
 /// SIGKILL.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class DirectedNetworkIT {
     @TempDir
     Path temp;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A network sets a component of Declarative Services that requires its configuration.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class DirectedSettingsIT {
     private static final String PID = "weather.station";
 

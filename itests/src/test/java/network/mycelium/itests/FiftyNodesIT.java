@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Many nodes on one machine, each a process. Tells how long they take and how much memory. It runs with `-Psoak`, or
 /// with `-Dnodes=N`.
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class FiftyNodesIT {
     private static final int NODES = Integer.getInteger("nodes", 0);
     /// Fifty nodes share the machine's cores.

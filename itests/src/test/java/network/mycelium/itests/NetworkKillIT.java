@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes are killed at random while directives come all the time. `-Psoak` for the long run.
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class NetworkKillIT {
     private static final int SECONDS = Integer.getInteger("soak.seconds", 30);
     private static final int NODES = 4;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Commands on other nodes, orders for many, and who may do what, among real nodes.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class NetworkOrdersIT {
     @TempDir
     Path temp;

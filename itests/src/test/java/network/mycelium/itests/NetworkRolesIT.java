@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What members are to a network of real nodes, and what tasks take.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class NetworkRolesIT {
     @TempDir
     Path temp;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Five nodes on hosts of their own, three at one site and two at another, and what may happen to the cable between.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("network")
+@Tag("directives")
 class PartitionIT {
     private static final int NODES = 5;
 

@@ -175,7 +175,11 @@ public final class TestNetwork implements AutoCloseable {
         invite.addAll(List.of(invitation));
         String ticket = inviter.send(invite.toArray(String[]::new)).ok().out().strip();
         node.send("network", "join", ticket, "--name", name).ok();
-        awaitAlive(inviter, name);
+        // By peer id: a recovered member keeps its old name.
+        String peer = peer(node);
+        soon(name + " alive")
+                .untilAsserted(() -> assertThat(rows(inviter, "network", "nodes"))
+                        .anyMatch(row -> row.getString("peer").equals(peer) && row.getBoolean("alive")));
         return node;
     }
 
