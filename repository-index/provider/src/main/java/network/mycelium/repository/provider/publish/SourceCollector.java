@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,6 +74,12 @@ public final class SourceCollector {
             } else {
                 foreign.add(path.toString());
             }
+        } catch (NoSuchFileException e) {
+            throw new RepositoryException(
+                    Kind.NOT_FOUND,
+                    "The source %s cannot be read: %s does not exist. Give a file, a URL or mvn:GROUP/ARTIFACT/VERSION."
+                            .formatted(source, e.getFile()),
+                    e);
         } catch (IOException | IllegalArgumentException e) {
             throw new RepositoryException(Kind.NOT_FOUND, "The source %s cannot be read: %s.".formatted(source, e), e);
         }

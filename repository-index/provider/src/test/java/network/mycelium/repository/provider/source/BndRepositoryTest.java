@@ -258,6 +258,7 @@ class BndRepositoryTest {
                         temp + "/plain.jar",
                         temp + "/features.xml");
         assertThatThrownBy(() -> collector.add("notes.txt")).hasMessageContaining("it is not a jar");
-        assertThatThrownBy(() -> collector.add("missing.jar")).hasMessageContaining("missing.jar cannot be read");
+        assertThatThrownBy(() -> collector.add("missing.jar"))
+                .hasMessageContainingAll("missing.jar cannot be read", "does not exist", "mvn:GROUP/ARTIFACT/VERSION");
     }
 }
