@@ -40,14 +40,15 @@ final class FileTarget implements TreeTarget {
         this.progress = progress;
     }
 
-    static List<String> write(Cid cid, Reading reading, Path target, LongConsumer progress) throws IOException {
+    static List<String> write(Cid cid, Reading reading, Path target, Symlinks symlinks, LongConsumer progress)
+            throws IOException {
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("%s is there already. Give another name, or move it away.".formatted(target));
         }
         String name = target.getFileName().toString();
         Path part = target.resolveSibling(".%s.%s".formatted(name, UUID.randomUUID()));
         try {
-            List<String> leftOut = TreeWalk.give(cid, name, reading, new FileTarget(part, progress));
+            List<String> leftOut = TreeWalk.give(cid, name, reading, new FileTarget(part, progress), symlinks);
             if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException("%s is a symlink that leads elsewhere: %s".formatted(cid, leftOut));
             }

@@ -184,22 +184,27 @@ public final class Reading implements AutoCloseable {
     /// @param target where nothing is yet
     /// @param progress told how many bytes more were written
     /// @return the symlinks that were left out, since they lead out of the tree
-    public List<String> writeTo(Cid root, Path target, LongConsumer progress) throws IOException {
-        return FileTarget.write(root, this, target, progress);
+    public List<String> writeTo(Cid root, Path target, Symlinks symlinks, LongConsumer progress) throws IOException {
+        return FileTarget.write(root, this, target, symlinks, progress);
     }
 
     public List<String> writeTo(Cid root, Path target) throws IOException {
-        return writeTo(root, target, bytes -> {});
+        return writeTo(root, target, Symlinks.INSIDE, bytes -> {});
     }
 
     /// Writes the same as a tar archive. Equal trees give equal archives.
     ///
     /// @param name what the root is called in it
-    public List<String> writeTar(Cid root, String name, OutputStream out) throws IOException {
+    public List<String> writeTar(Cid root, String name, Symlinks symlinks, OutputStream out) throws IOException {
         var tar = new TarTarget(out);
-        List<String> leftOut = TreeWalk.give(root, name, this, tar);
+        List<String> leftOut = TreeWalk.give(root, name, this, tar, symlinks);
         tar.finish();
         return leftOut;
+    }
+
+    /// The same with all symlinks, for a client that cannot be told of omissions and unpacks the archive itself.
+    public void writeTar(Cid root, String name, OutputStream out) throws IOException {
+        writeTar(root, name, Symlinks.ALL, out);
     }
 
     @Override

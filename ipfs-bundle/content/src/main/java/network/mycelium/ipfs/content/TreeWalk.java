@@ -11,7 +11,7 @@ import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// Gives a tree to where it is to be written, whoever made it: names that lead elsewhere end it with an error, and
-/// symlinks that lead out of it are left out.
+/// symlinks that lead out of it are left out unless they are asked for.
 final class TreeWalk {
     /// More entries than a disk has inodes for.
     private static final long MAX_ENTRIES = 20_000_000;
@@ -22,19 +22,22 @@ final class TreeWalk {
 
     private final Reading reading;
     private final TreeTarget target;
+    private final Symlinks symlinks;
     private final Deque<Step> way = new ArrayDeque<>();
     private final List<String> leftOut = new ArrayList<>();
     private long entries;
 
-    private TreeWalk(Reading reading, TreeTarget target) {
+    private TreeWalk(Reading reading, TreeTarget target, Symlinks symlinks) {
+        this.symlinks = symlinks;
         this.reading = reading;
         this.target = target;
     }
 
     /// @param name of the root
     /// @return the symlinks that were left out, with where they lead; the first thousand
-    static List<String> give(Cid root, String name, Reading reading, TreeTarget target) throws IOException {
-        var walk = new TreeWalk(reading, target);
+    static List<String> give(Cid root, String name, Reading reading, TreeTarget target, Symlinks symlinks)
+            throws IOException {
+        var walk = new TreeWalk(reading, target, symlinks);
         walk.give(root, checked(name, root));
         while (!walk.way.isEmpty()) {
             Step step = walk.way.peek();
@@ -79,7 +82,10 @@ final class TreeWalk {
             way.push(new Step(path, stat, reading.list(cid).iterator()));
         } else if (stat.type() == Type.SYMLINK) {
             String to = reading.target(cid);
-            if (leadsOut(path, to)) {
+            if (symlinks == Symlinks.ALL && (to.isEmpty() || to.indexOf(0) >= 0)) {
+                throw new IOException("The symlink %s has an invalid target.".formatted(path));
+            }
+            if (symlinks == Symlinks.INSIDE && leadsOut(path, to)) {
                 if (leftOut.size() < 1_000) {
                     leftOut.add(path + " -> " + to);
                 }

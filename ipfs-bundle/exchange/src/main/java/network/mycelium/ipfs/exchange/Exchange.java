@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -46,6 +48,8 @@ public final class Exchange implements AutoCloseable {
     private final Deque<AutoCloseable> registrations = new ArrayDeque<>();
 
     private volatile Consumer<Cid> reads = cid -> {};
+    private volatile Predicate<PeerId> readers = peer -> true;
+    private volatile Predicate<PeerId> senders = peer -> true;
     private Thread ticker;
     private volatile boolean running;
 
@@ -56,7 +60,8 @@ public final class Exchange implements AutoCloseable {
         this.host = host;
         this.store = store;
         this.downloads = new Downloads(host, routing, store, partners, this::wake);
-        this.uploads = new Uploads(host, store, partners, cid -> reads.accept(cid), this::wake);
+        this.uploads =
+                new Uploads(host, store, partners, cid -> reads.accept(cid), peer -> readers.test(peer), this::wake);
     }
 
     /// Begins to serve others, and to ask them.
@@ -64,7 +69,12 @@ public final class Exchange implements AutoCloseable {
         running = true;
         var inbox = new Inbox(downloads, uploads);
         for (String protocol : Outlet.PROTOCOLS) {
-            registrations.push(host.handle(protocol, inbox));
+            registrations.push(host.handle(protocol, stream -> {
+                if (!senders.test(stream.peer())) {
+                    throw new IOException("%s has no access to the exchange of blocks".formatted(stream.peer()));
+                }
+                inbox.handle(stream);
+            }));
         }
         registrations.push(host.listen(new ConnectionListener() {
             @Override
@@ -131,7 +141,7 @@ public final class Exchange implements AutoCloseable {
     ///
     /// @param patience how long a block is waited for; zero if only this node's are wanted
     public Session open(Duration patience) {
-        return new Session(store, running ? downloads : null, patience, reads);
+        return new Session(store, running ? downloads : null, patience, reads, () -> readers.test(host.id()));
     }
 
     /// Tells what is read of this node's blocks from now on: what a session begins with, and what peers get.
@@ -139,6 +149,15 @@ public final class Exchange implements AutoCloseable {
     /// @param listener must not wait; the only one
     public void reads(Consumer<Cid> listener) {
         reads = listener;
+    }
+
+    /// Limits with whom blocks are exchanged from now on.
+    ///
+    /// @param mayRead the peers that get blocks. Others do not even learn whether a block is here
+    /// @param maySend the peers that may open streams, as they must to give blocks to this node
+    public void restrictTo(Predicate<PeerId> mayRead, Predicate<PeerId> maySend) {
+        readers = mayRead;
+        senders = maySend;
     }
 
     /// Those with whom blocks were exchanged lately, or who wait for some.

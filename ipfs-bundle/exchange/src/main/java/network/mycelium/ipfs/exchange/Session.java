@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
@@ -22,11 +23,14 @@ public final class Session implements BlockSource, AutoCloseable {
     private final Duration patience;
     private final Hold hold;
     private final AtomicReference<Consumer<Cid>> reads;
+    private final BooleanSupplier mayFetch;
     private volatile boolean expecting;
 
     /// @param downloads null if no peers are asked
     /// @param reads told of the first block that is asked for
-    Session(BlockStore store, Downloads downloads, Duration patience, Consumer<Cid> reads) {
+    /// @param mayFetch whether other nodes give blocks to this one
+    Session(BlockStore store, Downloads downloads, Duration patience, Consumer<Cid> reads, BooleanSupplier mayFetch) {
+        this.mayFetch = mayFetch;
         this.reads = new AtomicReference<>(reads);
         this.store = store;
         this.downloads = downloads;
@@ -59,6 +63,11 @@ public final class Session implements BlockSource, AutoCloseable {
         }
         if (downloads == null) {
             throw new IOException("%s is not on this node, and the exchange with others is off".formatted(cid));
+        }
+        if (!mayFetch.getAsBoolean()) {
+            throw new IOException(
+                    "%s is not on this node, and fetching content requires a valid certificate with standard access"
+                            .formatted(cid));
         }
         return downloads.get(this, cid, patience);
     }

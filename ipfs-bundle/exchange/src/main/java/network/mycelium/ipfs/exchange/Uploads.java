@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.bitswap.DecisionEngine;
 import network.mycelium.ipfs.core.bitswap.DecisionEngine.Answer;
@@ -31,6 +32,7 @@ final class Uploads implements AutoCloseable {
     private final Partners partners;
     private final Outlets outlets;
     private final Consumer<Cid> reads;
+    private final Predicate<PeerId> readers;
     private final Runnable wake;
     private final Room room = new Room(12 << 20, 4 << 20);
     /// Guarded by this.
@@ -39,8 +41,16 @@ final class Uploads implements AutoCloseable {
     private boolean closed;
 
     /// @param reads told of each block that a peer gets
+    /// @param readers the peers that may get blocks
     /// @param wake called when [#tick()] is needed again
-    Uploads(Host host, BlockStore store, Partners partners, Consumer<Cid> reads, Runnable wake) {
+    Uploads(
+            Host host,
+            BlockStore store,
+            Partners partners,
+            Consumer<Cid> reads,
+            Predicate<PeerId> readers,
+            Runnable wake) {
+        this.readers = readers;
         this.store = store;
         this.partners = partners;
         this.outlets = new Outlets(host);
@@ -49,7 +59,7 @@ final class Uploads implements AutoCloseable {
     }
 
     void received(PeerId peer, List<Want> wants, boolean full) {
-        if (wants.isEmpty() && !full) {
+        if (wants.isEmpty() && !full || !readers.test(peer)) {
             return;
         }
         partners.met(peer);
@@ -105,6 +115,10 @@ final class Uploads implements AutoCloseable {
     private void send(Answer answer, Outlet outlet, Room.Place place) {
         PeerId peer = answer.peer();
         try (place) {
+            // A want can outlast the access of its peer.
+            if (!readers.test(peer)) {
+                throw new IOException("it may not read content any more");
+            }
             List<Payload> blocks = new ArrayList<>();
             List<Presence> presences = new ArrayList<>(answer.presences());
             for (Want want : answer.blocks()) {

@@ -64,6 +64,21 @@ class ExchangeTest {
     }
 
     @Test
+    void a_peer_that_may_not_read_gives_blocks_and_gets_none() throws IOException {
+        Block secret = a.add(TestPeer.random(random, 100));
+        Block given = b.add(TestPeer.random(random, 100));
+        a.exchange.restrictTo(a.id()::equals, peer -> true);
+        try (Session ofA = a.exchange.open(PATIENCE);
+                Session ofB = b.exchange.open(Duration.ofSeconds(1))) {
+            assertThat(ofA.get(given.cid())).isEqualTo(given);
+            assertThatThrownBy(() -> ofB.get(secret.cid())).isInstanceOf(IOException.class);
+            b.exchange.restrictTo(a.id()::equals, peer -> true);
+            assertThatThrownBy(() -> ofB.get(secret.cid())).hasMessageContaining("standard access");
+        }
+        assertThat(b.store.has(secret.cid())).isFalse();
+    }
+
+    @Test
     void a_hundred_megabytes_that_are_expected_come_in_order() throws IOException {
         List<Block> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {

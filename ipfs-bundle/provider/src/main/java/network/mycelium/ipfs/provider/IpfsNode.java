@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.ipfs.content.AddOptions;
 import network.mycelium.ipfs.content.Content;
@@ -18,6 +19,7 @@ import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.node.command.Access;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.Blocks;
@@ -59,7 +61,8 @@ public final class IpfsNode implements ContentStore {
             @Reference(target = ContentRouting.ALL) ContentRouting routing,
             @Reference Stores stores,
             @Reference StoreAdmin admin,
-            @Reference Resources resources) {
+            @Reference Resources resources,
+            @Reference NetworkIdentity identity) {
         this(
                 host,
                 routing,
@@ -69,6 +72,7 @@ public final class IpfsNode implements ContentStore {
                         free(resources),
                         () -> usualQuota(context.getBundle().getSymbolicName(), admin, resources)),
                 Duration.ofSeconds(config.patience_seconds()));
+        exchange.restrictTo(new PeerAccess(identity, Access.STANDARD), new PeerAccess(identity, Access.LIMITED));
     }
 
     public IpfsNode(Host host, ContentRouting routing, Stores stores, Quota quota, Duration patience) {

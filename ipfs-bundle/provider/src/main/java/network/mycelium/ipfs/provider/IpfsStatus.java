@@ -1,8 +1,11 @@
 package network.mycelium.ipfs.provider;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.ipfs.provider.Replicas.Pinned;
+import network.mycelium.ipfs.replication.PinStatus.State;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Metric;
@@ -19,6 +22,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// What the node tells of its content: how much there is, whether there is room, and whether it is whole.
 @Component
 public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
+    /// Pins that the health check names one by one.
+    private static final int MAX_NAMED = 5;
+
     private final IpfsNode node;
 
     // Only in a network.
@@ -70,12 +76,24 @@ public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
             problems.add(new Problem(problem, "look at `ipfs pin ls`, and pin again what is missing"));
         }
         Replicas network = replicas;
-        if (network != null && !network.isAlone() && network.overview().missing() > 0) {
+        List<Pinned> pins = network != null && network.isSettled() ? network.pins() : List.of();
+        List<Pinned> unwell = pins.stream()
+                .filter(pin -> pin.state().isProblem())
+                .sorted(Comparator.comparing(Pinned::state).reversed())
+                .toList();
+        unwell.stream()
+                .limit(MAX_NAMED)
+                .forEach(pin -> problems.add(new Problem(
+                        "the pin %s is %s, %s".formatted(pin.root(), pin.state().text(), pin.reason()),
+                        "see `ipfs why %s`; bring its nodes back, or add a node with space".formatted(pin.root()))));
+        if (unwell.size() > MAX_NAMED) {
             problems.add(new Problem(
-                    "%d replicas are missing".formatted(network.overview().missing()),
-                    "see `ipfs why CID`: there may be too few nodes with room, or too few that are trusted"));
+                    "%d more pins lack replicas".formatted(unwell.size() - MAX_NAMED), "`ipfs replicas` lists all"));
         }
-        return new Finding(value().toString(), problems);
+        long limited = pins.stream().filter(pin -> pin.state() == State.LIMITED).count();
+        String note =
+                "; %d pins are limited to fewer replicas than their class, see `ipfs replicas`".formatted(limited);
+        return new Finding(value() + (limited == 0 ? "" : note), problems);
     }
 
     @Override

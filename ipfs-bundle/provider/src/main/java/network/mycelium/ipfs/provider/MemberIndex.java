@@ -3,6 +3,7 @@ package network.mycelium.ipfs.provider;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.ipfs.exchange.providers.ProviderIndex;
 import network.mycelium.libp2p.ContentRouting;
@@ -10,6 +11,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.node.command.Access;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -21,8 +23,8 @@ public final class MemberIndex implements ContentRouting {
     private final ProviderIndex index;
 
     @Activate
-    public MemberIndex(@Reference Host host, @Reference Presence presence) {
-        this.index = new ProviderIndex(host, presence);
+    public MemberIndex(@Reference Host host, @Reference Presence presence, @Reference NetworkIdentity identity) {
+        this.index = new ProviderIndex(host, presence, new PeerAccess(identity, Access.LIMITED));
     }
 
     @Activate

@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.identity.Member;
@@ -16,6 +20,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.ipfs.ContentCopies;
 import network.mycelium.ipfs.replication.Consistency;
 import network.mycelium.ipfs.replication.Explanation;
+import network.mycelium.ipfs.replication.PinStatus;
 import network.mycelium.ipfs.replication.Replication;
 import network.mycelium.ipfs.replication.Replication.Settings;
 import network.mycelium.ipfs.replication.members.NetworkSurroundings;
@@ -136,8 +141,18 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
     public List<Replica> of(Cid root) {
         Explanation known = replication.why(root);
         List<Replica> all = new ArrayList<>(known.places().stream()
-                .map(place -> new Replica(name(place.peer()), place.there() ? "kept" : "fetching", place.why()))
+                .map(place -> new Replica(name(place.peer()), place.state().text(), place.why()))
                 .toList());
+        if (known.pin().isPresent()) {
+            Pinned pin = pinned(known.pin().get(), this::name);
+            all.add(new Replica(
+                    NETWORK,
+                    pin.state().text(),
+                    "%s; class %s, pinned by %s"
+                            .formatted(pin.reason(), pin.storage(), String.join(", ", pin.owners()))));
+        } else if (!all.isEmpty()) {
+            all.add(new Replica(NETWORK, "unpinned", "no member pins it for the network"));
+        }
         if (!known.rule().equals(PlacementRule.NONE)) {
             all.add(new Replica(NETWORK, "decided", text(known.rule())));
         }
@@ -172,8 +187,76 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
     }
 
     @Override
-    public boolean isAlone() {
-        return replication.overview().members() < 2;
+    public List<Pinned> pins() {
+        return pinned(replication.pins().stream());
+    }
+
+    @Override
+    public List<Pinned> pinsOf(String member) {
+        List<PeerId> keys = keys(member);
+        return pinned(replication.pins().stream().filter(pin -> !Collections.disjoint(pin.owners(), keys)));
+    }
+
+    /// A name can pass to a new member after a revocation, so it must be unique among all.
+    private List<PeerId> keys(String member) {
+        List<Member> found = identity.members().stream()
+                .filter(one -> one.name().equals(member)
+                        || one.keys().anyMatch(key -> key.toString().equals(member)))
+                .toList();
+        if (found.size() != 1) {
+            throw new IllegalArgumentException(
+                    "%d members, revoked ones included, are called %s. Give the peer id from `network members`."
+                            .formatted(found.size(), member));
+        }
+        return found.getFirst().keys().toList();
+    }
+
+    @Override
+    public Optional<Pinned> pin(Cid root) {
+        return replication.why(root).pin().map(pin -> pinned(pin, this::name));
+    }
+
+    private List<Pinned> pinned(Stream<PinStatus> pins) {
+        Map<PeerId, String> names = new HashMap<>();
+        return pins.map(pin -> pinned(pin, peer -> names.computeIfAbsent(peer, this::name)))
+                .toList();
+    }
+
+    private static Pinned pinned(PinStatus pin, Function<PeerId, String> name) {
+        return new Pinned(
+                pin.root(),
+                pin.storage().text(),
+                pin.bytes(),
+                pin.owners().stream().map(name).distinct().toList(),
+                pin.holders().stream().map(name).toList(),
+                pin.wanted(),
+                pin.state(),
+                pin.reason());
+    }
+
+    @Override
+    public boolean isSettled() {
+        return replication.isSettled();
+    }
+
+    @Override
+    public Optional<String> shortfall(Cid root) {
+        return replication.why(root).pin().flatMap(PinStatus::limit);
+    }
+
+    @Override
+    public boolean unpin(Cid root) throws IOException {
+        return replication.unpin(root);
+    }
+
+    @Override
+    public void unpinAll(Cid root) throws IOException {
+        replication.unpinAll(root);
+    }
+
+    @Override
+    public void unpinRevoked(String member) throws IOException {
+        replication.unpinRevoked(keys(member));
     }
 
     @Override
@@ -186,9 +269,9 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
     public Whereabouts find(Cid root) {
         Explanation known = replication.why(root);
         return new Whereabouts(
-                known.bytes(),
+                known.pin().map(PinStatus::bytes).orElse(0L),
                 known.places().stream()
-                        .filter(place -> place.there() && place.trust() > 0)
+                        .filter(Explanation.Place::there)
                         .map(Explanation.Place::peer)
                         .toList());
     }
@@ -198,7 +281,7 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
         long until = System.nanoTime() + patience.toNanos();
         try {
             while (find(root).holders().stream().allMatch(self::equals)) {
-                if (isAlone()) {
+                if (replication.overview().members() < 2) {
                     throw new IOException("No other member is there that could keep it");
                 }
                 if (System.nanoTime() - until >= 0) {

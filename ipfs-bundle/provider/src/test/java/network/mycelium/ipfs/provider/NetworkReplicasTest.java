@@ -73,8 +73,13 @@ class NetworkReplicasTest {
             assertThat(status.look().problems())
                     .as("nobody can do anything about it")
                     .isEmpty();
+            String reason = "1 of 3 replicas: too few nodes store replicas (1)";
+            assertThat(status.look().detail()).contains("1 pins are limited");
+            assertThat(replicas.shortfall(file)).contains(reason);
             assertThat(replicas.of(file))
-                    .containsExactly(new Replicas.Replica("ann", "kept", "pinned there by a user"));
+                    .containsExactly(
+                            new Replicas.Replica("ann", "kept", "pinned there by a user"),
+                            new Replicas.Replica("(network)", "limited", reason + "; class standard, pinned by ann"));
             assertThatThrownBy(() -> replicas.keep(file, "critical", true, Duration.ofMillis(1)))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("1 of 4 replicas are there");
@@ -82,6 +87,9 @@ class NetworkReplicasTest {
                     .as("nobody is waited for in vain")
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("No other member is there");
+            assertThat(replicas.unpin(file)).isTrue();
+            assertThat(replicas.pins()).isEmpty();
+            assertThat(replicas.of(file)).extracting(Replicas.Replica::state).containsExactly("kept", "unpinned");
             replicas.deactivate();
         }
     }

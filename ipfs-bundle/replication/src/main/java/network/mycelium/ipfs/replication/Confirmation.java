@@ -63,6 +63,21 @@ final class Confirmation {
         }
     }
 
+    void awaitIntroduction(BooleanSupplier introduced, Duration timeout) throws IOException {
+        long until = System.nanoTime() + timeout.toNanos();
+        try {
+            for (long count = signal.count(); !introduced.getAsBoolean(); count = signal.count()) {
+                if (System.nanoTime() - until >= 0) {
+                    throw new IOException("This node has not synced the list of pins since its start. Try again.");
+                }
+                signal.await(count, STEP);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("Interrupted while the list of pins was synced");
+        }
+    }
+
     /// What is missing, in words for people.
     private interface Reason {
         String text();

@@ -9,6 +9,7 @@ import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.Space;
 import network.mycelium.ipfs.replication.members.Neighbour;
 import network.mycelium.ipfs.replication.members.Surroundings;
+import network.mycelium.ipfs.replication.members.Surroundings.Rights;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Rank;
 import network.mycelium.ipfs.replication.talk.SharedList;
@@ -38,18 +39,19 @@ final class Crew {
         List<Candidate> all = new ArrayList<>();
         surroundings.living().forEach((peer, member) -> {
             Space space = spaces.get(peer);
-            if (space != null && !space.closing() && surroundings.rights(peer).takesPart()) {
-                all.add(candidate(member, space));
+            Rights rights = surroundings.rights(peer);
+            if (space != null && !space.closing() && rights.takesPart()) {
+                all.add(candidate(member, space, rights));
             }
         });
         return all;
     }
 
-    private static Candidate candidate(Neighbour member, Space space) {
+    private static Candidate candidate(Neighbour member, Space space, Rights rights) {
         return new Candidate(
                 member.peer(),
                 member.trust(),
-                space.free(),
+                rights.mayRead() ? space.free() : -1,
                 space.full(),
                 space.load(),
                 member.region(),

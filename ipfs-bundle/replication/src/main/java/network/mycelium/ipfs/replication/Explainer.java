@@ -1,19 +1,19 @@
 package network.mycelium.ipfs.replication;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import network.mycelium.ipfs.replication.Explanation.Place;
+import network.mycelium.ipfs.replication.Explanation.State;
 import network.mycelium.ipfs.replication.keep.Keeper;
 import network.mycelium.ipfs.replication.list.Held;
+import network.mycelium.ipfs.replication.list.Page;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.Root;
-import network.mycelium.ipfs.replication.members.Neighbour;
+import network.mycelium.ipfs.replication.list.Space;
 import network.mycelium.ipfs.replication.members.Surroundings;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Placement;
@@ -29,6 +29,7 @@ final class Explainer {
     private final SharedList list;
     private final Surroundings surroundings;
     private final Map<PeerId, Candidate> members = new HashMap<>();
+    private final Map<PeerId, Boolean> expected = new HashMap<>();
     private final Steward steward;
     private final Threat threat;
 
@@ -41,64 +42,68 @@ final class Explainer {
         members.forEach(member -> this.members.put(member.peer(), member));
     }
 
+    List<PinStatus> pins() {
+        return list.ask(Pages::roots).stream()
+                .filter(root -> !root.wanted().isEmpty())
+                .map(this::status)
+                .toList();
+    }
+
+    private PinStatus status(Root root) {
+        return PinStatus.of(root, members.values(), surroundings.rule(root.cid()), this::isExpected);
+    }
+
+    private boolean isExpected(PeerId peer) {
+        return expected.computeIfAbsent(
+                peer,
+                any -> !surroundings.hasDeparted(peer)
+                        && list.ask(pages -> pages.page(peer, Page.SPACE))
+                                .flatMap(Page::space)
+                                .filter(Space::closing)
+                                .isEmpty());
+    }
+
     Overview overview(Keeper keeper) {
-        int wanted = 0;
-        long missing = 0;
-        long misplaced = 0;
-        int lost = 0;
-        for (Root root : list.ask(Pages::roots)) {
-            if (!root.wanted().isEmpty()) {
-                wanted++;
-                List<Candidate> holders = root.held().keySet().stream()
-                        .filter(members::containsKey)
-                        .map(members::get)
-                        .toList();
-                PlacementRule rule = surroundings.rule(root.cid());
-                Map<Boolean, List<Candidate>> suiting = holders.stream()
-                        .collect(Collectors.partitioningBy(
-                                member -> rule.suits(member.peer(), member.trust(), root.storage())));
-                int least = rule.least(root.storage());
-                missing += Math.max(0, least - suiting.get(true).size());
-                misplaced += suiting.get(false).stream()
-                        .filter(member -> !root.held().get(member.peer()).pinned())
-                        .count();
-                lost += holders.isEmpty() && least > 0 ? 1 : 0;
-            }
-        }
+        List<PinStatus> pins = pins();
         return new Overview(
-                wanted, missing, misplaced, lost, members.size(), keeper.replicas(), keeper.taken(), keeper.quota());
+                pins.size(),
+                pins.stream().mapToLong(PinStatus::missing).sum(),
+                members.size(),
+                keeper.replicas(),
+                keeper.taken(),
+                keeper.quota());
     }
 
     Explanation explain(Cid cid) {
         Root root = list.ask(pages -> pages.root(cid));
-        int replicas = root.wanted().isEmpty() ? 0 : steward.replicas(root, threat);
+        Optional<PinStatus> status = root.wanted().isEmpty() ? Optional.empty() : Optional.of(status(root));
         Placement placement = steward.placement(root, members.values(), threat);
-        List<Place> places = new ArrayList<>();
-        Map<PeerId, Neighbour> living = surroundings.living();
         var all = new TreeSet<PeerId>(Rank.of(cid));
         all.addAll(root.held().keySet());
-        all.addAll(placement.places());
-        for (PeerId peer : all) {
-            double trust = living.containsKey(peer) ? living.get(peer).trust() : 0;
-            places.add(new Place(peer, root.held().containsKey(peer), trust, why(root, peer, placement)));
+        all.removeIf(surroundings::hasDeparted);
+        // Nothing is fetched of what nobody pins, or nobody has.
+        if (status.filter(pin -> !pin.holders().isEmpty()).isPresent()) {
+            all.addAll(placement.places());
         }
-        places.sort(Comparator.comparing(place -> !place.there()));
-        return new Explanation(
-                cid,
-                root.bytes(),
-                List.copyOf(root.wanted().keySet()),
-                root.storage(),
-                Math.min(replicas, Math.max(members.size(), root.storage().replicas())),
-                root.wanted().isEmpty() ? Optional.empty() : Rank.steward(cid, members.keySet()),
-                places,
-                surroundings.rule(cid));
+        List<Place> places = all.stream()
+                .map(peer -> new Place(peer, state(root, peer), why(root, peer, placement)))
+                .sorted(Comparator.comparing(Place::state))
+                .toList();
+        return new Explanation(status, places, surroundings.rule(cid));
+    }
+
+    private State state(Root root, PeerId peer) {
+        if (!members.containsKey(peer)) {
+            return State.UNREACHABLE;
+        }
+        return root.held().containsKey(peer) ? State.KEPT : State.FETCHING;
     }
 
     private String why(Root root, PeerId peer, Placement placement) {
         Candidate member = members.get(peer);
         Held held = root.held().get(peer);
         if (member == null) {
-            return "not heard now, so another place is sought";
+            return "it had a replica, which does not count until the node is back";
         }
         PlacementRule rule = surroundings.rule(root.cid());
         if (held == null) {

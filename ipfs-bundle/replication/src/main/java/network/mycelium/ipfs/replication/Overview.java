@@ -4,11 +4,8 @@ package network.mycelium.ipfs.replication;
 ///
 /// @param roots that somebody wants to be kept
 /// @param missing replicas that their classes ask for and that are not there
-/// @param misplaced replicas on nodes that are not trusted enough, because there is no better place yet
-/// @param lost roots that no living member has
 /// @param members that live and keep replicas
 /// @param replicas that this node keeps for others
 /// @param taken bytes of them
 /// @param quota bytes that they may take
-public record Overview(
-        int roots, long missing, long misplaced, int lost, int members, int replicas, long taken, long quota) {}
+public record Overview(int roots, long missing, int members, int replicas, long taken, long quota) {}

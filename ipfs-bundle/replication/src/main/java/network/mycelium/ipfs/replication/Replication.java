@@ -13,13 +13,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.replication.keep.Farewell;
 import network.mycelium.ipfs.replication.keep.Keeper;
 import network.mycelium.ipfs.replication.keep.LocalReplicas;
 import network.mycelium.ipfs.replication.list.Pages;
+import network.mycelium.ipfs.replication.list.PinLedger;
 import network.mycelium.ipfs.replication.list.Space;
-import network.mycelium.ipfs.replication.list.Wanted;
 import network.mycelium.ipfs.replication.members.Surroundings;
 import network.mycelium.ipfs.replication.members.Surroundings.Rights;
 import network.mycelium.ipfs.replication.placement.Candidate;
@@ -96,6 +97,8 @@ public final class Replication implements AutoCloseable {
     private volatile boolean running = true;
     private volatile boolean introduced;
     private volatile Threat threat;
+    /// The departed members that the worker has dealt with.
+    private Set<PeerId> departed = Set.of();
 
     /// Offers its protocol from now on; does nothing by itself before [#start()].
     ///
@@ -113,7 +116,7 @@ public final class Replication implements AutoCloseable {
         this.threat = settings.threat;
         this.surroundings = surroundings;
         this.self = host.id();
-        this.list = new SharedList(envelopes, log, peer -> budget(surroundings.rights(peer)));
+        this.list = new SharedList(envelopes, log, peer -> budget(surroundings.rights(peer)), surroundings);
         this.local = new LocalReplicas(store, exchange);
         this.crew = new Crew(host, list, surroundings);
         this.keeper = new Keeper(local, list, surroundings, settings.quota, signal::raise);
@@ -162,6 +165,10 @@ public final class Replication implements AutoCloseable {
                     tick();
                 }
                 if (introduced) {
+                    // Before the next tick: older nodes drop the replicas of a revoked member within a minute.
+                    if (!departed.containsAll(list.pins(PinLedger::departed))) {
+                        inherit();
+                    }
                     gossip.publish();
                     repair();
                 }
@@ -179,11 +186,20 @@ public final class Replication implements AutoCloseable {
     }
 
     private void tick() {
-        list.forget(surroundings::isRevoked);
         keeper.tick(settings.load.getAsDouble());
         settings.pins.ifPresent(keeper::adopt);
+        if (introduced) {
+            inherit();
+            list.forgetDeparted(keeper::stores);
+        }
         steward.tick();
         threat = settings.threat.or(losses.tick(surroundings.living().keySet()));
+    }
+
+    private void inherit() {
+        departed = list.pins(PinLedger::departed);
+        list.changePins(pins -> pins.settle(keeper::stores));
+        gossip.publish();
     }
 
     private void compare() {
@@ -257,7 +273,7 @@ public final class Replication implements AutoCloseable {
     public void keep(Cid root, StorageClass storage, Consistency level, Duration patience) throws IOException {
         long bytes = local.bytes(root);
         try {
-            list.tell(own -> own.want(root, new Wanted(storage, bytes)));
+            list.tell(own -> own.pin(root, storage, bytes));
         } catch (IllegalStateException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -276,13 +292,65 @@ public final class Replication implements AutoCloseable {
         });
     }
 
+    /// Removes this member's pin from the list, also if this node has lost the content or had another key then.
+    ///
+    /// @return whether it had one
+    public boolean unpin(Cid root) throws IOException {
+        boolean listed = change(pins -> pins.unpinOwn(root));
+        keeper.look(root);
+        return listed;
+    }
+
+    /// Removes the pins of all members on a root. Requires an operator's node.
+    public void unpinAll(Cid root) throws IOException {
+        change(pins -> {
+            pins.unpinAll(root);
+            return true;
+        });
+    }
+
+    /// Removes all pins that a revoked member made under these keys. Requires an operator's node.
+    public void unpinRevoked(List<PeerId> keys) throws IOException {
+        change(pins -> {
+            pins.unpinRevoked(keys);
+            return true;
+        });
+    }
+
+    /// The change is on the disk when this returns.
+    private boolean change(Predicate<PinLedger> change) throws IOException {
+        confirmation.awaitIntroduction(() -> introduced, Duration.ofNanos(INTRODUCTION * 4));
+        try {
+            boolean changed = list.pins(change::test);
+            gossip.publish();
+            signal.raise();
+            return changed;
+        } catch (IllegalStateException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private Explainer explainer() {
+        return new Explainer(list, surroundings, members(), steward, threat);
+    }
+
     public Overview overview() {
-        return new Explainer(list, surroundings, members(), steward, threat).overview(keeper);
+        return explainer().overview(keeper);
+    }
+
+    /// All pins of the network.
+    public List<PinStatus> pins() {
+        return explainer().pins();
+    }
+
+    /// Whether this node has compared its list with another one, or has waited for that, and takes part itself.
+    public boolean isSettled() {
+        return introduced && members().stream().anyMatch(member -> member.peer().equals(self));
     }
 
     /// Where the replicas of a root are, and why there.
     public Explanation why(Cid root) {
-        return new Explainer(list, surroundings, members(), steward, threat).explain(root);
+        return explainer().explain(root);
     }
 
     /// Tells others that this node's replicas do not count from now on, and ends. What is here stays here.

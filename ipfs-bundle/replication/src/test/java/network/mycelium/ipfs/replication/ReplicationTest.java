@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ class ReplicationTest {
 
         Cid other = three.getFirst().add(new byte[] {2});
         three.getFirst().replication.keep(other, StorageClass.PUBLIC, Consistency.CAUSAL, LIMIT);
-        assertThat(three).allMatch(node -> !node.replication.why(other).owners().isEmpty());
+        assertThat(three).allMatch(node -> node.replication.why(other).pin().isPresent());
 
         assertThatThrownBy(() -> three.getFirst()
                         .replication
@@ -185,20 +186,38 @@ class ReplicationTest {
     }
 
     @Test
-    void what_a_member_wanted_goes_when_it_is_cut_off() throws Exception {
-        List<Node> three = nodes.start(0, 3);
-        Node owner = three.getFirst();
-        Cid wanted = owner.add(new byte[] {1}, StorageClass.STANDARD);
+    void pins_of_a_revoked_member_survive_a_restart_of_all_until_an_operator_drops_them() throws Exception {
+        List<Node> four = nodes.start(0, 4);
+        Node owner = four.getFirst();
+        Cid alone = owner.add(new byte[] {1}, StorageClass.STANDARD);
         Cid shared = owner.add(new byte[] {2}, StorageClass.STANDARD);
-        three.getLast().add(new byte[] {2}, StorageClass.STANDARD);
-        await().atMost(LIMIT).until(() -> nodes.holders(wanted) == 3 && nodes.holders(shared) == 3);
+        four.getLast().add(new byte[] {2}, StorageClass.STANDARD);
+        await().atMost(LIMIT).until(() -> nodes.holders(alone) == 3 && nodes.holders(shared) >= 3);
 
-        owner.stop();
+        owner.kill();
         nodes.revoked.add(owner.id());
+        await().during(TestNodes.TICK.multipliedBy(5)).atMost(LIMIT).until(() -> nodes.holders(alone) == 3);
+        List<Node> rest = new ArrayList<>();
+        for (Node node : four.subList(1, 4)) {
+            node.stop();
+        }
+        for (Node node : four.subList(1, 4)) {
+            rest.add(node.again());
+        }
+        Node operator = rest.getFirst();
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(operator.replication.why(alone).pin())
+                        .hasValueSatisfying(pin -> {
+                            assertThat(pin.owners()).containsExactly(owner.id());
+                            assertThat(pin.holders()).hasSize(3);
+                        }));
 
-        await().atMost(LIMIT).until(() -> nodes.holders(wanted) == 0);
-        assertThat(nodes.holders(shared)).isEqualTo(2);
-        assertThat(three.getLast().replication.why(wanted).owners()).isEmpty();
+        assertThatThrownBy(() -> operator.replication.unpinRevoked(List.of(owner.id())))
+                .hasMessageContaining("Only an operator");
+        nodes.access.put(operator.id(), Access.FULL);
+        operator.replication.unpinRevoked(List.of(owner.id()));
+        await().atMost(LIMIT).until(() -> nodes.holders(alone) == 0);
+        assertThat(nodes.holders(shared)).isEqualTo(3);
     }
 
     @Test

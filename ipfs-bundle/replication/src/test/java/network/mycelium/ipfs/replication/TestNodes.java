@@ -157,6 +157,16 @@ final class TestNodes implements AutoCloseable {
         }
 
         @Override
+        public boolean hasDeparted(PeerId key) {
+            return isRevoked(key);
+        }
+
+        @Override
+        public PeerId currentKey(PeerId key) {
+            return key;
+        }
+
+        @Override
         public PlacementRule rule(Cid root) {
             return rules.getOrDefault(root, PlacementRule.NONE);
         }

@@ -11,7 +11,8 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 
 /// A node is what reference counts are for: a block as it is read by one codec. The same bytes may be linked as raw and
-/// as dag-pb, and lead to other blocks each time. All codecs without links count as raw.
+/// as dag-pb, and lead to other blocks each time. All codecs without links count as raw. Older
+/// pins counted unknown codecs as raw too, and are released that way; [Walk] refuses them in new pins.
 ///
 /// A CID whose hash is the identity holds its block itself, so nothing is kept for it: what that block links to stands
 /// in its place.
@@ -64,11 +65,26 @@ final class Nodes {
         return List.copyOf(found);
     }
 
+    /// Refuses a link of an unknown codec, also within a block that the link holds itself.
+    static void requireKnown(Cid link) throws IOException {
+        Links.requireKnown(link);
+        if (isInline(link)) {
+            requireKnownBelow(new Block(link, link.hash().digest()));
+        }
+    }
+
+    /// The same for the links of a block that [#below] or [#at] has read.
+    static void requireKnownBelow(Block block) throws IOException {
+        for (Cid link : Links.of(block)) {
+            requireKnown(link);
+        }
+    }
+
     /// An inline block has at most 128 bytes, and what is inline in it has less, so this ends soon.
     private static void add(Cid link, Set<Cid> found) {
-        if (isInline(link)) {
+        if (isInline(link) && Links.areKnown(link)) {
             Links.of(new Block(link, link.hash().digest())).forEach(inner -> add(inner, found));
-        } else {
+        } else if (!isInline(link)) {
             found.add(link);
         }
     }

@@ -122,8 +122,10 @@ final class Walk {
     }
 
     private void open(Opened node) throws IOException {
-        Block block = store.get(node.node).orElse(null);
-        node.links = Nodes.below(block == null ? fetch(node.node) : block);
+        Block stored = store.get(node.node).orElse(null);
+        Block block = stored == null ? fetch(node.node) : stored;
+        node.links = Nodes.below(block);
+        Nodes.requireKnownBelow(block);
         node.missing = missing(node.links, node.next);
         pathLinks += node.links.size();
         var upper = path.descendingIterator();

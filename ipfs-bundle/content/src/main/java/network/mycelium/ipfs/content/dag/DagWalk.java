@@ -96,6 +96,7 @@ public final class DagWalk {
     private static List<Step> below(Block block, Scope scope, Step step) throws IOException {
         try {
             if (scope == Scope.ALL) {
+                Links.requireKnown(block.cid());
                 return Links.of(block).stream()
                         .map(cid -> new Step(cid, 0, Long.MAX_VALUE, true))
                         .toList();

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Presence.Present;
 import network.mycelium.libp2p.ContentRouting;
@@ -49,6 +50,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
 
     private final Host host;
     private final Presence presence;
+    private final Predicate<PeerId> admitted;
     private final Keepers keepers = new Keepers();
     /// Guarded by itself.
     private final ProviderTable table = new ProviderTable();
@@ -59,7 +61,10 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
     private volatile boolean running;
 
     /// Does nothing before [#start()].
-    public ProviderIndex(Host host, Presence presence) {
+    ///
+    /// @param admitted the members that may use the index, and store parts of it
+    public ProviderIndex(Host host, Presence presence, Predicate<PeerId> admitted) {
+        this.admitted = admitted;
         this.host = host;
         this.presence = presence;
     }
@@ -77,6 +82,9 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
         PeerId peer = stream.peer();
         if (presence.state(peer) == Presence.State.DEAD) {
             throw new IOException("%s is no living member, so it is not heard about blocks".formatted(peer));
+        }
+        if (!admitted.test(peer)) {
+            throw new IOException("%s has no access to the index of providers".formatted(peer));
         }
         stream.timeout(PATIENCE);
         for (byte[] bytes; (bytes = Delimited.readOrEnd(stream.input(), ProviderRequest.MAX)) != null; ) {
@@ -116,6 +124,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
     private List<PeerId> living() {
         List<PeerId> living = new ArrayList<>();
         presence.present().forEach(member -> living.add(member.peer()));
+        living.removeIf(admitted.negate());
         if (living.isEmpty()) {
             living.add(host.id());
         }

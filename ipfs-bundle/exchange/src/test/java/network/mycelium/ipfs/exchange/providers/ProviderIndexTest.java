@@ -35,7 +35,7 @@ class ProviderIndexTest {
             PeerId id = PeerId.ofPublicKey(new byte[] {(byte) i, 1});
             MemoryHost host = network.host(id);
             ids.add(id);
-            nodes.put(id, new ProviderIndex(host, members).start());
+            nodes.put(id, new ProviderIndex(host, members, peer -> true).start());
         }
         members.set(ids);
     }
@@ -81,7 +81,7 @@ class ProviderIndexTest {
         members.set(ids.subList(1, 8));
         assertThat(find(ids.get(3))).isEmpty();
         PeerId stranger = PeerId.ofPublicKey(new byte[] {99, 1});
-        try (var index = new ProviderIndex(network.host(stranger), members)) {
+        try (var index = new ProviderIndex(network.host(stranger), members, peer -> true)) {
             assertThatThrownBy(() -> index.findProviders(CID, (peer, addresses) -> {}))
                     .isInstanceOf(IOException.class);
         }

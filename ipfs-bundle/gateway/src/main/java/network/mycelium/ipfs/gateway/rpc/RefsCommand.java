@@ -16,7 +16,7 @@ import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
-/// `refs`: what a block links to, or all below it.
+/// `refs`: what a block links to, or all below it. Each listed block is fetched, so it also preloads content.
 record RefsCommand(Content content) implements Command {
     private static final int MAX_UNIQUE = 1_000_000;
 
@@ -38,7 +38,7 @@ record RefsCommand(Content content) implements Command {
         try (Reading reading = content.read(call.patience())) {
             for (String argument : call.someArguments()) {
                 Deque<Iterator<Edge>> way = new ArrayDeque<>();
-                way.push(edges(reading, reading.find(Call.path(argument))));
+                way.push(edges(reading, reading.blocks().get(reading.find(Call.path(argument)))));
                 while (!way.isEmpty()) {
                     if (!way.peek().hasNext()) {
                         way.pop();
@@ -51,9 +51,10 @@ record RefsCommand(Content content) implements Command {
                     if (seen.size() > MAX_UNIQUE) {
                         throw new IOException("there are more than %d blocks".formatted(MAX_UNIQUE));
                     }
+                    Block block = reading.blocks().get(edge.to());
                     call.emit("Ref", text(call, form, edge), "Err", "");
                     if (depth < 0 || way.size() < depth) {
-                        way.push(edges(reading, edge.to()));
+                        way.push(edges(reading, block));
                     }
                 }
             }
@@ -66,15 +67,14 @@ record RefsCommand(Content content) implements Command {
                 .replace("<linkname>", edge.name());
     }
 
-    private static Iterator<Edge> edges(Reading reading, Cid cid) throws IOException {
-        if (cid.codec() == Multicodec.RAW.code()) {
-            return List.<Edge>of().iterator();
-        }
-        Block block = reading.blocks().get(cid);
-        return cid.codec() == Multicodec.DAG_PB.code()
+    private static Iterator<Edge> edges(Reading reading, Block block) {
+        Cid cid = block.cid();
+        List<Edge> edges = cid.codec() == Multicodec.DAG_PB.code()
                 ? DagPb.decode(block.data()).links().stream()
                         .map(link -> new Edge(cid, link.cid(), link.name().orElse("")))
-                        .iterator()
-                : Links.of(block).stream().map(to -> new Edge(cid, to, "")).iterator();
+                        .toList()
+                : Links.of(block).stream().map(to -> new Edge(cid, to, "")).toList();
+        reading.blocks().expect(edges.stream().map(Edge::to).toList());
+        return edges.iterator();
     }
 }

@@ -12,8 +12,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.ipld.DagCbor;
+import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
 import network.mycelium.ipfs.gateway.TestContent;
@@ -111,6 +114,21 @@ class RpcTest {
         assertThat(error.body()).contains("\"Code\":0", "\"Message\":", missing.toString());
         assertThat(post("cat?arg=/ipns/example.org").statusCode()).isEqualTo(500);
         assertThat(post("cat?timeout=soon&arg=" + missing).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void refs_fetches_each_leaf_and_fails_for_one_that_nobody_has() throws Exception {
+        Block leaf = Block.of(Multicodec.RAW, "leaf".getBytes(UTF_8));
+        Cid root = content.put(Block.of(Multicodec.DAG_CBOR, DagCbor.encode(new Ipld.Link(leaf.cid()))));
+        for (String options : List.of("recursive=true", "recursive=false")) {
+            HttpResponse<String> failed = post("refs?offline=true&%s&arg=%s".formatted(options, root));
+            assertThat(failed.statusCode()).isEqualTo(500);
+            assertThat(failed.body()).contains(leaf.cid() + " is not on this node");
+        }
+        content.put(leaf);
+        assertThat(post("refs?offline=true&recursive=true&arg=" + root).body())
+                .contains("\"Ref\":\"" + leaf.cid())
+                .doesNotContain("error");
     }
 
     @Test

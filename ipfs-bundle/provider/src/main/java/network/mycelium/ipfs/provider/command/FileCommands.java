@@ -22,6 +22,7 @@ import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.content.Item;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.Stat;
+import network.mycelium.ipfs.content.Symlinks;
 import network.mycelium.ipfs.core.unixfs.Chunking;
 import network.mycelium.ipfs.core.unixfs.DirectoryBuilder;
 import network.mycelium.ipfs.core.unixfs.Entry;
@@ -91,11 +92,11 @@ public final class FileCommands implements CommandGroup {
                                                 List.of("--name", "--profile", "--chunker", "--class")),
                                 Command.of(
                                                 "get",
-                                                "PATH [FILE] [--tar]",
+                                                "PATH [FILE] [--tar] [--all-symlinks]",
                                                 "Write a file or a folder to this machine",
                                                 1,
                                                 2)
-                                        .flags("--tar"),
+                                        .flags("--tar", "--all-symlinks"),
                                 Command.of("cat", "PATH", "Show a text", 1, 1),
                                 Command.of("ls", "PATH", "What is in a folder", 1, 1)))
                 .allow(Access.STANDARD, "cat", "ls")
@@ -105,7 +106,7 @@ public final class FileCommands implements CommandGroup {
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         return switch (command) {
-            case "add" -> add(a, new Progress(a, out));
+            case "add" -> add(a, out);
             case "get" -> get(a, new Progress(a, out));
             case "cat" -> cat(a, out);
             case "ls" -> ls(a);
@@ -146,7 +147,8 @@ public final class FileCommands implements CommandGroup {
         }
     }
 
-    private Object add(Arguments a, Progress progress) throws IOException {
+    private Object add(Arguments a, PrintStream out) throws IOException {
+        var progress = new Progress(a, out);
         AddOptions options = options(a);
         Replicas network = replicas;
         boolean replicated = a.has("--class") || a.has("--confirm");
@@ -179,6 +181,9 @@ public final class FileCommands implements CommandGroup {
         if (replicated) {
             for (Cid root : roots) {
                 network.keep(root, a.option("--class", "standard"), a.has("--confirm"), CONFIRMATION);
+                if (!a.has("--json")) {
+                    network.shortfall(root).ifPresent(why -> out.printf("Warning: %s can get only %s.%n", root, why));
+                }
             }
         }
         return table;
@@ -198,21 +203,26 @@ public final class FileCommands implements CommandGroup {
                 path.names().isEmpty() ? path.root().toString() : path.names().getLast();
         String name = a.word(1, last + (a.has("--tar") ? ".tar" : ""));
         Path file = Words.fresh(a, name);
+        Symlinks symlinks = a.has("--all-symlinks") ? Symlinks.ALL : Symlinks.INSIDE;
         List<String> leftOut;
         try (Reading reading = node.content().read(node.patience())) {
             Cid cid = reading.find(path);
-            leftOut = a.has("--tar") ? tar(reading, cid, last, file) : reading.writeTo(cid, file, progress::bytes);
+            leftOut = a.has("--tar")
+                    ? tar(reading, cid, last, symlinks, file)
+                    : reading.writeTo(cid, file, symlinks, progress::bytes);
         }
         String text = "%s is in %s.".formatted(path, file);
         if (!leftOut.isEmpty()) {
-            text += "\nSymlinks that lead out of it were left out:\n  " + String.join("\n  ", leftOut);
+            text += "\nSymlinks that lead out of it were left out; --all-symlinks writes them too:\n  "
+                    + String.join("\n  ", leftOut);
         }
         return new Shown(text, Map.of("file", file.toString(), "left out", leftOut));
     }
 
-    private static List<String> tar(Reading reading, Cid cid, String name, Path file) throws IOException {
+    private static List<String> tar(Reading reading, Cid cid, String name, Symlinks symlinks, Path file)
+            throws IOException {
         try (OutputStream tar = Files.newOutputStream(file)) {
-            return reading.writeTar(cid, name, tar);
+            return reading.writeTar(cid, name, symlinks, tar);
         } catch (IOException | RuntimeException | Error e) {
             Files.deleteIfExists(file);
             throw e;

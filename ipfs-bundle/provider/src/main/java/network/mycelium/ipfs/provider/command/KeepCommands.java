@@ -13,6 +13,7 @@ import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.exchange.Session;
 import network.mycelium.ipfs.provider.IpfsNode;
 import network.mycelium.ipfs.provider.Replicas;
+import network.mycelium.ipfs.provider.Replicas.Pinned;
 import network.mycelium.ipfs.store.Collected;
 import network.mycelium.ipfs.store.Pin;
 import network.mycelium.ipfs.store.Scrubbed;
@@ -35,7 +36,11 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `ipfs:` what this node keeps, with whom it shares it, and where else it is.
 @Component
 public final class KeepCommands implements CommandGroup {
-    private static final int MAX_PINS = 1_000;
+    /// The options that each form of `pin` takes.
+    private static final Map<String, List<String>> PIN_OPTIONS = Map.of(
+            "add", List.of("--name", "--direct"),
+            "rm", List.of("--all", "--of", "--yes"),
+            "ls", List.of("--limit", "--after"));
 
     private final IpfsNode node;
 
@@ -55,17 +60,29 @@ public final class KeepCommands implements CommandGroup {
                         List.of(
                                 Command.of(
                                                 "pin",
-                                                "add PATH [--name NAME] [--direct] | rm CID | ls [CID]",
-                                                "What is kept until it is unpinned; --direct: without what is below it",
+                                                "add PATH [--name NAME] [--direct] | rm CID [--all] [--yes]"
+                                                        + " | rm --of MEMBER [--yes]"
+                                                        + " | ls [CID] [--limit N] [--after CID]",
+                                                "Add, remove or list pins; --direct: without what is below it;"
+                                                        + " --all: the pins of all members;"
+                                                        + " --of: all pins of a revoked member",
                                                 1,
                                                 2)
-                                        .with(List.of("--direct"), List.of("--name")),
+                                        .with(
+                                                List.of("--direct", "--all", "--yes"),
+                                                List.of("--name", "--of", "--limit", "--after")),
                                 Command.of(
                                         "stat", "[PATH]", "What this node keeps and may keep, or what a file is", 0, 1),
                                 Command.of("gc", "", "Remove the blocks that nothing keeps", 0, 0),
                                 Command.of("scrub", "", "Read and check all blocks; others give what is damaged", 0, 0),
                                 Command.of("peers", "", "With whom blocks are exchanged", 0, 0),
-                                Command.of("replicas", "", "On how many nodes the pins of this one are", 0, 0),
+                                Command.of(
+                                                "replicas",
+                                                "[--of MEMBER] [--limit N] [--after CID]",
+                                                "List the pins of the network with their replicas",
+                                                0,
+                                                0)
+                                        .valued("--of", "--limit", "--after"),
                                 Command.of("why", "CID", "Where each replica is, and why there", 1, 1)))
                 .allow(Access.READ_ONLY, "stat", "peers", "replicas", "why")
                 .answers(
@@ -74,25 +91,21 @@ public final class KeepCommands implements CommandGroup {
                                 + "mode:text?, modified:time?, pinned:flag}",
                         "stat")
                 .answers("[peer, sent:integer, received:integer, wants:integer]", "peers")
-                .answers("[cid, name, kept:integer, wanted:integer, nodes:texts]", "replicas")
+                .answers(
+                        "[cid, name, kept:integer, wanted:integer, nodes:texts, class, owners:texts, state, reason]",
+                        "replicas")
                 .answers("[node, state, why]", "why");
     }
 
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         return switch (command) {
-            case "pin" ->
-                switch (a.word(0)) {
-                    case "add" -> pin(a);
-                    case "rm" -> unpin(Words.cid(a, 1));
-                    case "ls" -> pins(a.words().size() > 1 ? Optional.of(Words.cid(a, 1)) : Optional.empty());
-                    default -> throw new UsageException("Pins know add, rm and ls, not %s.".formatted(a.word(0)));
-                };
+            case "pin" -> pins(a, out);
             case "stat" -> a.words().isEmpty() ? stat() : stat(Words.path(a, 0));
             case "gc" -> collect();
             case "scrub" -> scrub(new Progress(a, out));
             case "peers" -> peers();
-            case "replicas" -> replicas();
+            case "replicas" -> replicas(a);
             case "why" -> why(Words.cid(a, 0));
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
@@ -108,30 +121,35 @@ public final class KeepCommands implements CommandGroup {
         return new Shown("%s is kept.".formatted(cid), Map.of("cid", cid.toString()));
     }
 
-    private Object unpin(Cid cid) throws IOException {
-        if (!node.store().pins().remove(cid)) {
-            throw new IOException("%s is not pinned; `ipfs pin ls` shows what is.".formatted(cid));
+    private Object pins(Arguments a, PrintStream out) throws IOException {
+        String form = a.word(0);
+        if (!PIN_OPTIONS.containsKey(form)) {
+            throw new UsageException("Pins know add, rm and ls, not %s.".formatted(form));
         }
-        return new Shown(
-                "%s may go with the next garbage, unless another pin keeps it.".formatted(cid),
-                Map.of("cid", cid.toString()));
+        PIN_OPTIONS.forEach((other, options) -> options.stream()
+                .filter(option -> !other.equals(form) && a.has(option))
+                .forEach(option -> {
+                    throw new UsageException("%s is an option of `ipfs pin %s`.".formatted(option, other));
+                }));
+        return switch (form) {
+            case "add" -> pin(a);
+            case "rm" -> new Unpinning(node.store().pins(), replicas, a, out).run();
+            default -> list(a);
+        };
     }
 
-    private Object pins(Optional<Cid> one) {
-        Table table = Table.of("cid", "kind", "name");
-        if (one.isPresent()) {
-            node.store().pins().of(one.get()).ifPresent(pin -> row(table, pin));
+    private Object list(Arguments a) {
+        var page = new CidPage<Pin>(a);
+        if (a.words().size() > 1) {
+            node.store().pins().of(Words.cid(a, 1)).ifPresent(pin -> page.offer(pin.root(), pin));
         } else {
             node.store().pins().forEach(pin -> {
-                row(table, pin);
-                return table.rows().size() < MAX_PINS;
+                page.offer(pin.root(), pin);
+                return true;
             });
         }
-        return table;
-    }
-
-    private static void row(Table table, Pin pin) {
-        table.row(pin.root(), pin.recursive() ? "recursive" : "direct", pin.name());
+        return page.show(Table.of("cid", "kind", "name"), pin ->
+                new Object[] {pin.root(), pin.recursive() ? "recursive" : "direct", pin.name()});
     }
 
     private Object stat() {
@@ -216,27 +234,27 @@ public final class KeepCommands implements CommandGroup {
         return table;
     }
 
-    /// Nothing outside of a network, and of pins that it does not keep.
-    private Table replicas() {
-        Table table = Table.of("cid", "name", "kept", "wanted", "nodes");
+    /// Empty outside of a network.
+    private Object replicas(Arguments a) {
+        var page = new CidPage<Pinned>(a);
         Replicas network = replicas;
         if (network != null) {
-            node.store().pins().forEach(pin -> {
-                // What the network decided stands among them.
-                List<Replicas.Replica> all = network.of(pin.root()).stream()
-                        .filter(one -> one.state().equals("kept") || one.state().equals("fetching"))
-                        .toList();
-                List<String> kept = all.stream()
-                        .filter(one -> one.state().equals("kept"))
-                        .map(Replicas.Replica::node)
-                        .toList();
-                if (!all.isEmpty()) {
-                    table.row(pin.root(), pin.name(), kept.size(), all.size(), kept);
-                }
-                return table.rows().size() < MAX_PINS;
-            });
+            List<Pinned> all = a.has("--of") ? network.pinsOf(a.option("--of", "")) : network.pins();
+            all.forEach(pin -> page.offer(pin.root(), pin));
         }
-        return table;
+        return page.show(
+                Table.of("cid", "name", "kept", "wanted", "nodes", "class", "owners", "state", "reason"),
+                pin -> new Object[] {
+                    pin.root(),
+                    node.store().pins().of(pin.root()).map(Pin::name).orElse(""),
+                    pin.nodes().size(),
+                    pin.wanted(),
+                    pin.nodes(),
+                    pin.storage(),
+                    pin.owners(),
+                    pin.state().text(),
+                    pin.reason()
+                });
     }
 
     private Object why(Cid cid) throws IOException {
@@ -256,7 +274,7 @@ public final class KeepCommands implements CommandGroup {
     /// What is known without a network.
     private Table here(Cid cid) throws IOException {
         if (!node.store().has(cid)) {
-            throw new IOException("This node does not have %s, and knows of no replica.".formatted(cid));
+            throw new IOException("This node does not have %s, and no member pins it.".formatted(cid));
         }
         String why = node.store().pins().of(cid).isPresent()
                 ? "pinned here"

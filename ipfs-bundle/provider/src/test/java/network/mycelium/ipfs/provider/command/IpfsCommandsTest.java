@@ -5,14 +5,30 @@ import static network.mycelium.ipfs.provider.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.ipfs.content.AddOptions;
+import network.mycelium.ipfs.content.Content;
+import network.mycelium.ipfs.content.Reading;
+import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.provider.Replicas;
 import network.mycelium.ipfs.provider.TestNode;
+import network.mycelium.ipfs.replication.PinStatus.State;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.node.Fakes;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
@@ -96,29 +112,95 @@ class IpfsCommandsTest {
     @Test
     void replicas_are_counted_and_explained() throws Exception {
         assertThat(give(keep, "replicas")).isEqualTo("(none)");
-        keep.replicas = new Replicas() {
-            @Override
-            public void keep(Cid root, String storage, boolean confirmed, Duration patience) {}
-
-            @Override
-            public List<Replica> of(Cid root) {
-                return List.of(
-                        new Replica("ann", "kept", "first of 3 by rendezvous, trust 0.8"),
-                        new Replica("bob", "fetching", "second of 3 by rendezvous, trust 0.8"),
-                        new Replica("(network)", "decided", "on ann"));
-            }
-
-            @Override
-            public Overview overview() {
-                return new Overview(7, 2);
-            }
-        };
+        keep.replicas = Fakes.of(
+                Replicas.class,
+                Map.of(
+                        "of", a -> List.of(new Replicas.Replica("ann", "kept", "first of 3 by rendezvous")),
+                        "overview", a -> new Replicas.Overview(7, 2),
+                        "pins", a -> List.of(pinOfBob())));
         assertThat(give(keep, "why", HELLO)).contains("ann", "first of 3 by rendezvous");
         assertThat(json(keep, "stat")).contains("\"replicas missing\":2");
         give(files, "add", path("hello.txt"), "--name", "greeting");
         assertThat(json(keep, "replicas"))
-                .isEqualTo("[{\"cid\":\"%s\",\"name\":\"greeting\",\"kept\":1,\"wanted\":2,\"nodes\":[\"ann\"]}]"
-                        .formatted(HELLO));
+                .startsWith("[{\"cid\":\"%s\",\"name\":\"greeting\",\"kept\":1,\"wanted\":3,\"nodes\":[\"ann\"],"
+                        .formatted(HELLO))
+                .contains("\"owners\":[\"bob\"],\"state\":\"degraded\"");
+    }
+
+    private static Replicas.Pinned pinOfBob() {
+        return new Replicas.Pinned(
+                Cid.parse(HELLO), "standard", 11, List.of("bob"), List.of("ann"), 3, State.DEGRADED, "1 of 3");
+    }
+
+    @Test
+    void the_pins_of_others_are_removed_only_on_request_and_after_confirmation() throws Exception {
+        List<Object> removed = new ArrayList<>();
+        keep.replicas = Fakes.of(
+                Replicas.class,
+                Map.of(
+                        "unpin", a -> false,
+                        "pin", a -> Optional.of(pinOfBob()),
+                        "pinsOf", a -> List.of(pinOfBob()),
+                        "unpinAll", a -> removed.add(a.getFirst()),
+                        "unpinRevoked", a -> removed.add(a.getFirst())));
+        assertThatThrownBy(() -> give(keep, "pin", "rm", HELLO)).hasMessageContaining("still pinned by bob");
+        assertThatThrownBy(() -> give(keep, "pin", "rm", HELLO, "--all")).hasMessageContaining("--yes");
+        assertThatThrownBy(() -> give(keep, "pin", "rm", "--of", "bob", "--json"))
+                .hasMessageContaining("--yes");
+        assertThatThrownBy(() -> give(keep, "pin", "ls", "--of", "bob")).hasMessageContaining("`ipfs pin rm`");
+        assertThat(removed).isEmpty();
+        give(keep, "pin", "rm", HELLO, "--all", "--yes");
+        assertThat(give(keep, "pin", "rm", "--of", "bob", "--yes")).startsWith("1 pins of bob are removed");
+        assertThat(removed).containsExactly(Cid.parse(HELLO), "bob");
+    }
+
+    @Test
+    void a_cut_list_of_pins_says_how_to_continue() throws Exception {
+        List<String> cids = new ArrayList<>();
+        for (byte i = 0; i < 3; i++) {
+            cids.add(node.ipfs.add(new ByteArrayInputStream(new byte[] {i})).toString());
+        }
+        Collections.sort(cids);
+        assertThat(give(keep, "pin", "ls", "--limit", "2"))
+                .endsWith("1 more. Continue with --after " + cids.get(1))
+                .doesNotContain(cids.get(2));
+        assertThat(give(keep, "pin", "ls", "--after", cids.get(1)))
+                .contains(cids.get(2))
+                .doesNotContain(cids.get(1), "more");
+    }
+
+    @Test
+    void symlinks_that_lead_out_are_written_on_request_and_into_archives_for_clients() throws Exception {
+        Path tree = Files.createDirectory(folder.resolve("tree"));
+        Files.createSymbolicLink(tree.resolve("abs"), folder.resolve("hello.txt"));
+        Files.createSymbolicLink(tree.resolve("up"), Path.of("../x"));
+        Cid root = node.ipfs.content().add(tree, AddOptions.DEFAULT).cid();
+        assertThat(give(files, "get", root.toString(), path("safe"))).contains("--all-symlinks", "up -> ../x");
+        give(files, "get", root.toString(), path("whole"), "--all-symlinks");
+        assertThat(Files.readSymbolicLink(folder.resolve("whole/abs"))).isEqualTo(folder.resolve("hello.txt"));
+        assertThat(Files.readSymbolicLink(folder.resolve("whole/up"))).isEqualTo(Path.of("../x"));
+
+        var archive = new ByteArrayOutputStream();
+        try (Reading reading = node.ipfs.content().read(Duration.ZERO)) {
+            reading.writeTar(root, "tree", archive);
+        }
+        assertThat(archive.toString(StandardCharsets.ISO_8859_1)).contains("tree/abs", "tree/up", "../x");
+    }
+
+    @Test
+    void a_block_of_an_unknown_codec_is_not_pinned_as_a_leaf() throws Exception {
+        byte[] bytes = {1};
+        var jose = new Block(new Cid(1, 0x85, Multihash.digest(Multicodec.SHA2_256, bytes)), bytes);
+        Content content = node.ipfs.content();
+        content.put(jose, Optional.empty());
+        Cid above = content.put(new Ipld.Link(jose.cid()), Multicodec.DAG_CBOR, Optional.empty());
+        for (Cid root : List.of(jose.cid(), above)) {
+            assertThatThrownBy(() -> give(keep, "pin", "add", root.toString())).hasMessageContaining("codec 0x85");
+            assertThatThrownBy(() -> give(data, "dag", "export", root.toString(), path(root + ".car")))
+                    .hasMessageContaining("codec 0x85");
+        }
+        assertThat(give(keep, "pin", "ls")).isEqualTo("(none)");
+        give(keep, "pin", "add", jose.cid().toString(), "--direct");
     }
 
     @Test

@@ -14,11 +14,9 @@ import java.util.concurrent.Semaphore;
 import network.mycelium.ipfs.replication.keep.Charges.Charge;
 import network.mycelium.ipfs.replication.list.Held;
 import network.mycelium.ipfs.replication.list.OwnPages;
-import network.mycelium.ipfs.replication.list.Page;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.Root;
 import network.mycelium.ipfs.replication.list.Space;
-import network.mycelium.ipfs.replication.list.Wanted;
 import network.mycelium.ipfs.replication.members.Surroundings;
 import network.mycelium.ipfs.replication.placement.Placement.Holding;
 import network.mycelium.ipfs.replication.placement.StorageClass;
@@ -86,22 +84,23 @@ public final class Keeper implements AutoCloseable {
         }
     }
 
-    /// Has the network keep what users of this node pinned, as far as it is not on the list.
+    /// Lists the pins of this node's users that are not listed yet.
     public void adopt(StorageClass storage) {
-        local.forEachPinned(root -> list.own((OwnPages own) -> own.wants(root)) || adopt(root, storage));
+        local.forEachPinned(root -> list.own((OwnPages own) -> own.hasPin(root)) || adopt(root, storage));
     }
 
-    /// The same for one root.
+    /// Lists one pin as a new one, which undoes an earlier removal. A root that is listed already keeps its class.
     ///
     /// @return false if no more can be wanted
     public boolean adopt(Cid root, StorageClass storage) {
         try {
             long bytes = local.bytes(root);
-            list.tell(own -> {
-                if (!own.wants(root)) {
-                    own.want(root, new Wanted(storage, bytes));
-                }
-            });
+            list.tell(own -> own.pin(
+                    root,
+                    own.wanted(root)
+                            .map(old -> old.isInherited() ? old.storage().orHigher(storage) : old.storage())
+                            .orElse(storage),
+                    bytes));
             look(root);
             return true;
         } catch (IOException e) {
@@ -154,16 +153,24 @@ public final class Keeper implements AutoCloseable {
     /// Has the list say whether a root is here.
     public void look(Cid root) {
         Optional<Holding> holding = local.holding(root);
-        list.tell(own -> holding.ifPresentOrElse(
-                held -> own.hold(root, new Held(reads.level(root), held == Holding.PINNED)), () -> own.drop(root)));
+        if (holding.isPresent()) {
+            list.tell(own -> own.hold(root, new Held(reads.level(root), holding.get() == Holding.PINNED)));
+        } else if (list.own((OwnPages own) -> own.drop(root))) {
+            try {
+                list.changePins(pins -> pins.unpinOwn(root));
+            } catch (IllegalStateException e) {
+                LOG.log(Level.WARNING, "{0} stays pinned on other nodes: {1}", root, e.getMessage());
+            }
+        }
     }
 
-    /// Only who knows the page in which the owner would want it knows that he does not any more; or that he was cut
-    /// off.
+    /// Whether this node has a root, or is fetching it.
+    public boolean stores(Cid root) {
+        return coming.of(root).isPresent() || local.holding(root).isPresent();
+    }
+
     private void releaseUnwanted(Cid root, Charge charge) {
-        boolean gone = list.ask(pages -> pages.root(root).wanted().isEmpty()
-                && (surroundings.isRevoked(charge.owner())
-                        || pages.page(charge.owner(), Page.numberOf(root)).isPresent()));
+        boolean gone = list.pins(pins -> pins.isUnpinned(root, charge.owner()));
         if (!gone) {
             unwanted.remove(root);
         } else if (unwanted.merge(root, 1, Integer::sum) >= UNWANTED) {
@@ -191,7 +198,8 @@ public final class Keeper implements AutoCloseable {
         if (root.wanted().isEmpty()) {
             return Outcome.UNKNOWN;
         }
-        if (!surroundings.rule(cid).allows(list.self())) {
+        if (!surroundings.rule(cid).allows(list.self())
+                || !surroundings.rights(list.self()).mayRead()) {
             return Outcome.DENIED;
         }
         synchronized (this) {

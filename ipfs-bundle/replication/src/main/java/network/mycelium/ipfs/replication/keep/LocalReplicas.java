@@ -126,7 +126,7 @@ public final class LocalReplicas {
     Optional<Block> any(Cid root) {
         Optional<Block> block = store.get(root);
         for (int depth = 0; depth < MAX_DEPTH && block.isPresent(); depth++) {
-            List<Cid> below = Links.of(block.get());
+            List<Cid> below = Links.areKnown(block.get().cid()) ? Links.of(block.get()) : List.of();
             if (below.isEmpty()) {
                 break;
             }
@@ -161,6 +161,7 @@ public final class LocalReplicas {
             if (seen.add(next.hash())) {
                 Block one = here(next);
                 bytes += one.data().length;
+                Links.requireKnown(next);
                 left.addAll(Links.of(one));
             }
             if (seen.size() > MAX_WEIGHED) {

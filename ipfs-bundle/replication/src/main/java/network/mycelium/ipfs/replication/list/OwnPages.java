@@ -2,10 +2,16 @@ package network.mycelium.ipfs.replication.list;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.mycelium.ipfs.replication.list.Wanted.Origin;
+import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// What this node tells of itself, and the pages that this makes. One thread at a time.
@@ -19,11 +25,12 @@ public final class OwnPages {
     private static final class Part {
         final Map<Cid, Wanted> wanted = new LinkedHashMap<>();
         final Map<Cid, Held> held = new LinkedHashMap<>();
+        final Set<Unpin> unpins = new LinkedHashSet<>();
         Page told;
         long sequence;
 
         Page next(int number, Optional<Space> space) {
-            return new Page(number, sequence + 1, wanted, held, space);
+            return new Page(number, sequence + 1, wanted, held, space, List.copyOf(unpins));
         }
     }
 
@@ -36,6 +43,9 @@ public final class OwnPages {
             return size() > REMEMBERED;
         }
     };
+    /// Tombstones that were issued since the start.
+    private final Set<Unpin> issued = new LinkedHashSet<>();
+
     private Optional<Space> space = Optional.empty();
 
     private Part part(Cid root) {
@@ -52,6 +62,65 @@ public final class OwnPages {
         }
         part.wanted.put(root, wanted);
         said.put(root, Optional.of(wanted));
+    }
+
+    /// Lists a pin of this member, in place of an earlier or an inherited one.
+    ///
+    /// @throws IllegalStateException as [#want]
+    public void pin(Cid root, StorageClass storage, long bytes) {
+        want(root, new Wanted(storage, bytes, part(root).sequence + 1, List.of()));
+    }
+
+    /// Whether this member has a pin of its own on a root.
+    public boolean hasPin(Cid root) {
+        return wanted(root).filter(wish -> !wish.isInherited()).isPresent();
+    }
+
+    public Optional<Wanted> wanted(Cid root) {
+        return Optional.ofNullable(part(root).wanted.get(root));
+    }
+
+    /// Continues the pin of a departed member. Does nothing if this member has its own, or the page is full.
+    void inherit(Cid root, Wanted wish) {
+        Part part = part(root);
+        Wanted before = part.wanted.get(root);
+        if (before == null ? part.wanted.size() >= Page.MAX_WANTED : !before.isInherited()) {
+            return;
+        }
+        Set<Origin> origins = new LinkedHashSet<>(before == null ? List.of() : before.inherited());
+        int known = origins.size();
+        origins.addAll(wish.inherited());
+        int listed = part.wanted.values().stream()
+                .mapToInt(other -> other.inherited().size())
+                .sum();
+        if (origins.size() > known && listed + origins.size() - known <= Page.MAX_ORIGINS) {
+            StorageClass storage =
+                    before == null ? wish.storage() : before.storage().orHigher(wish.storage());
+            long bytes = Math.max(wish.bytes(), before == null ? 0 : before.bytes());
+            want(root, new Wanted(storage, bytes, 0, List.copyOf(origins)));
+        }
+    }
+
+    /// Issues all of these tombstones, or none.
+    ///
+    /// @return false if the page has no room for them
+    boolean unpin(List<Unpin> more) {
+        Set<Unpin> unpins = spacePart().unpins;
+        if (unpins.size() + more.stream().filter(one -> !unpins.contains(one)).count() > Page.MAX_UNPINS) {
+            return false;
+        }
+        unpins.addAll(more);
+        issued.addAll(more);
+        return true;
+    }
+
+    void removeUnpins(Predicate<Unpin> which) {
+        spacePart().unpins.removeIf(which);
+        issued.retainAll(spacePart().unpins);
+    }
+
+    private Part spacePart() {
+        return parts.computeIfAbsent(Page.SPACE, number -> new Part());
     }
 
     public boolean wants(Cid root) {
@@ -79,16 +148,20 @@ public final class OwnPages {
     }
 
     /// It is not here any more. Who pinned it and then did not want it here wants it nowhere.
-    public void drop(Cid root) {
+    ///
+    /// @return whether a user had pinned it here
+    public boolean drop(Cid root) {
         Held before = part(root).held.remove(root);
-        if (before != null && before.pinned()) {
+        boolean pinned = before != null && before.pinned();
+        if (pinned && hasPin(root)) {
             forget(root);
         }
+        return pinned;
     }
 
     public void space(Space now) {
         space = Optional.of(now);
-        parts.computeIfAbsent(Page.SPACE, number -> new Part());
+        spacePart();
     }
 
     /// Takes a page of this node that comes from the disk or from others.
@@ -101,6 +174,13 @@ public final class OwnPages {
         part.told = page;
         part.wanted.clear();
         part.wanted.putAll(page.wanted());
+        if (page.number() == Page.SPACE) {
+            part.unpins.clear();
+            Stream.concat(issued.stream(), page.unpins().stream())
+                    .distinct()
+                    .limit(Page.MAX_UNPINS)
+                    .forEach(part.unpins::add);
+        }
         said.forEach((root, wanted) -> {
             if (Page.numberOf(root) == page.number()) {
                 wanted.ifPresentOrElse(wish -> part.wanted.put(root, wish), () -> part.wanted.remove(root));

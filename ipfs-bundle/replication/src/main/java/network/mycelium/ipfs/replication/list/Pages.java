@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -28,6 +30,7 @@ public final class Pages {
 
     private final Map<PeerId, TreeMap<Integer, Kept>> owners = new HashMap<>();
     private final Map<Cid, Root> roots = new HashMap<>();
+    private Set<Unpin> honoured = Set.of();
 
     /// @param bytes the page as it was signed
     /// @param envelope around it
@@ -51,8 +54,8 @@ public final class Pages {
             return Taken.REFUSED;
         }
         pages.put(page.number(), new Kept(version, page, envelope));
-        page.wanted().forEach((root, wanted) -> change(root, root(root).wanted(owner, wanted)));
-        page.held().forEach((root, held) -> change(root, root(root).held(owner, held)));
+        page.wanted().forEach((root, wanted) -> change(root, listed(root).wanted(owner, wanted)));
+        page.held().forEach((root, held) -> change(root, listed(root).held(owner, held)));
         return Taken.NEWS;
     }
 
@@ -61,8 +64,11 @@ public final class Pages {
             before.page
                     .wanted()
                     .keySet()
-                    .forEach(root -> change(root, root(root).wanted(owner, null)));
-            before.page.held().keySet().forEach(root -> change(root, root(root).held(owner, null)));
+                    .forEach(root -> change(root, listed(root).wanted(owner, null)));
+            before.page
+                    .held()
+                    .keySet()
+                    .forEach(root -> change(root, listed(root).held(owner, null)));
         }
     }
 
@@ -81,15 +87,60 @@ public final class Pages {
         }
     }
 
-    /// What is told of a root; nothing, if nobody tells anything.
+    /// What is listed of a root, without the pins that were removed by tombstones.
     public Root root(Cid cid) {
+        return uncancelled(listed(cid));
+    }
+
+    /// The same for all roots.
+    public List<Root> roots() {
+        return roots.values().stream().map(this::uncancelled).toList();
+    }
+
+    Root listed(Cid cid) {
         Root known = roots.get(cid);
         return known == null ? new Root(cid, Map.of(), Map.of()) : known;
     }
 
-    /// All roots, as they are now.
-    public List<Root> roots() {
+    List<Root> listed() {
         return List.copyOf(roots.values());
+    }
+
+    private Root uncancelled(Root root) {
+        if (honoured.isEmpty()) {
+            return root;
+        }
+        Map<PeerId, Wanted> left = new HashMap<>();
+        root.wanted()
+                .forEach((signer, wish) ->
+                        uncancelled(root.cid(), signer, wish).ifPresent(valid -> left.put(signer, valid)));
+        return new Root(root.cid(), left, root.held());
+    }
+
+    /// What the tombstones leave of an entry.
+    Optional<Wanted> uncancelled(Cid root, PeerId signer, Wanted wish) {
+        List<Origin> left = wish.origins(signer).stream()
+                .filter(origin ->
+                        !honoured.contains(Unpin.of(root, origin)) && !honoured.contains(Unpin.allOf(origin.owner())))
+                .toList();
+        return left.isEmpty() || honoured.contains(Unpin.allOf(signer))
+                ? Optional.empty()
+                : Optional.of(wish.isInherited() ? wish.from(left) : wish);
+    }
+
+    void honour(Set<Unpin> unpins) {
+        honoured = unpins;
+    }
+
+    /// The tombstones by their signers, whether or not these may issue them.
+    Map<PeerId, List<Unpin>> unpins() {
+        Map<PeerId, List<Unpin>> all = new HashMap<>();
+        owners.keySet().forEach(owner -> page(owner, Page.SPACE).ifPresent(page -> all.put(owner, page.unpins())));
+        return all;
+    }
+
+    Set<PeerId> owners() {
+        return Set.copyOf(owners.keySet());
     }
 
     /// The page in which an owner would tell of a root, if one is known.

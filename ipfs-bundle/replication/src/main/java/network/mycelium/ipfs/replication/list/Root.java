@@ -1,7 +1,10 @@
 package network.mycelium.ipfs.replication.list;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -22,6 +25,13 @@ public record Root(Cid cid, Map<PeerId, Wanted> wanted, Map<PeerId, Held> held) 
     /// The most that somebody tells.
     public long bytes() {
         return wanted.values().stream().mapToLong(Wanted::bytes).max().orElse(0);
+    }
+
+    /// The pins that the entries stand for.
+    public Set<Origin> origins() {
+        Set<Origin> origins = new HashSet<>();
+        wanted.forEach((signer, wish) -> origins.addAll(wish.origins(signer)));
+        return origins;
     }
 
     /// How much it is read where it is read most.

@@ -2,6 +2,7 @@ package network.mycelium.ipfs.replication.members;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import network.mycelium.trust.Trust;
 ///
 /// A member is trusted as far as the component `trust` says, to the next tenth: classes are tenths apart, and one
 /// restart of a node must not move all its replicas. Without that component its access counts: an operator 0.9,
-/// standard access 0.7, limited 0.5, read-only 0.1. This node trusts itself.
+/// standard access 0.7, limited 0.5, read-only 0.1. With it, this node trusts itself.
 public final class NetworkSurroundings implements Surroundings {
     private static final Logger LOG = System.getLogger(NetworkSurroundings.class.getName());
     /// The label that says where a node is.
@@ -78,7 +79,7 @@ public final class NetworkSurroundings implements Surroundings {
     }
 
     private double trust(Member member, Optional<Trust> scores) {
-        if (member.peer().equals(self)) {
+        if (member.peer().equals(self) && scores.isPresent()) {
             return 1;
         }
         return scores.map(known -> Math.round(known.of(member.peer()).score() * 10) / 10.0)
@@ -104,9 +105,28 @@ public final class NetworkSurroundings implements Surroundings {
 
     @Override
     public Rights rights(PeerId peer) {
-        return identity.member(peer)
-                .map(member -> new Rights(member.access(), !member.revoked()))
-                .orElse(Rights.NONE);
+        return identity.member(peer).map(member -> rights(peer, member)).orElse(Rights.NONE);
+    }
+
+    private static Rights rights(PeerId key, Member member) {
+        return new Rights(
+                member.access(),
+                !member.revoked()
+                        && member.peer().equals(key)
+                        && member.expires().isAfter(Instant.now()));
+    }
+
+    /// An unknown key has not departed: its pages may be from a network that this node has left.
+    @Override
+    public boolean hasDeparted(PeerId key) {
+        return identity.member(key)
+                .filter(member -> !rights(key, member).takesPart())
+                .isPresent();
+    }
+
+    @Override
+    public PeerId currentKey(PeerId key) {
+        return identity.member(key).map(Member::peer).orElse(key);
     }
 
     @Override
@@ -142,9 +162,7 @@ public final class NetworkSurroundings implements Surroundings {
 
     /// Members may have other keys by now.
     private List<PeerId> present(List<PeerId> named) {
-        return named.stream()
-                .map(peer -> identity.member(peer).map(Member::peer).orElse(peer))
-                .toList();
+        return named.stream().map(this::currentKey).toList();
     }
 
     @Override

@@ -1,20 +1,26 @@
 package network.mycelium.ipfs.replication.members;
 
 import java.util.Map;
+import network.mycelium.ipfs.replication.list.Roster;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 
 /// What replication asks about the network. Safe from any thread.
-public interface Surroundings {
+public interface Surroundings extends Roster {
     /// What a member may do.
     ///
     /// @param belongs whether it is a member
     record Rights(Access access, boolean belongs) {
         public static final Rights NONE = new Rights(Access.RESTRICTED, false);
 
-        /// Whether it may take part: tell what it wants, keep replicas, and ask others to.
+        /// Whether it may fetch content, as `ipfs cat` requires. Only such members are given replicas.
+        public boolean mayRead() {
+            return belongs && access.compareTo(Access.STANDARD) >= 0;
+        }
+
+        /// Whether it may publish its pins, and ask others to store replicas.
         public boolean takesPart() {
             return belongs && access.compareTo(Access.LIMITED) >= 0;
         }
@@ -25,8 +31,11 @@ public interface Surroundings {
 
     Rights rights(PeerId peer);
 
-    /// Whether it was a member, and the network cut it off. What it wanted is kept no more.
-    boolean isRevoked(PeerId peer);
+    @Override
+    default boolean isOperator(PeerId key) {
+        Rights rights = rights(key);
+        return rights.belongs() && rights.access() == Access.FULL;
+    }
 
     /// What the network decided about where a root is kept.
     PlacementRule rule(Cid root);

@@ -41,7 +41,6 @@ public record Placement(List<PeerId> places, List<PeerId> fetch, List<PeerId> le
     public static Placement of(Wish wish, Collection<Candidate> living, Map<PeerId, Holding> now) {
         Comparator<PeerId> rank = Rank.of(wish.root);
         List<Candidate> left = new ArrayList<>(living.stream()
-                .filter(member -> wish.rule.suits(member.peer(), member.trust(), wish.storage))
                 .filter(member -> now.containsKey(member.peer()) || member.free() >= wish.bytes)
                 .sorted(Comparator.comparing(Candidate::peer, rank))
                 .toList());
@@ -53,17 +52,29 @@ public record Placement(List<PeerId> places, List<PeerId> fetch, List<PeerId> le
                 .thenComparingInt(member -> groups.getOrDefault(wish.layout.group(member), 0))
                 .thenComparingInt(member -> standing(now.get(member.peer())))
                 .thenComparingInt(member -> now.containsKey(member.peer()) ? 0 : wish.layout.cost(member));
-        while (places.size() < Math.max(wish.replicas, decided.size()) && !left.isEmpty()) {
-            // The first of equals, so the one of the best rank.
-            Candidate best = left.stream().min(order).orElseThrow();
-            left.remove(best);
-            places.add(best.peer());
-            groups.merge(wish.layout.group(best), 1, Integer::sum);
+        boolean enough = false;
+        // Where too few nodes are trusted enough, a class still gets the replicas that a lower class would get.
+        for (StorageClass storage : wish.storage.andLower()) {
+            int count = storage == wish.storage ? Math.max(wish.replicas, decided.size()) : storage.replicas();
+            List<Candidate> suiting = new ArrayList<>(left);
+            suiting.removeIf(member -> !wish.rule.suits(member.peer(), member.trust(), storage));
+            while (places.size() < count && !suiting.isEmpty()) {
+                // The first of equals, so the one of the best rank.
+                Candidate best = suiting.stream().min(order).orElseThrow();
+                suiting.remove(best);
+                left.remove(best);
+                places.add(best.peer());
+                groups.merge(wish.layout.group(best), 1, Integer::sum);
+            }
+            enough |= storage == wish.storage && places.size() >= wish.rule.least(storage);
+            if (enough) {
+                break;
+            }
         }
         return new Placement(
                 places,
                 places.stream().filter(peer -> !has(now.get(peer))).toList(),
-                surplus(wish, living, now, places));
+                surplus(wish, living, now, places, enough));
     }
 
     private static int standing(Holding holding) {
@@ -75,12 +86,11 @@ public record Placement(List<PeerId> places, List<PeerId> fetch, List<PeerId> le
     }
 
     private static List<PeerId> surplus(
-            Wish wish, Collection<Candidate> living, Map<PeerId, Holding> now, List<PeerId> places) {
+            Wish wish, Collection<Candidate> living, Map<PeerId, Holding> now, List<PeerId> places, boolean enough) {
         Set<PeerId> stay = new HashSet<>(places);
         if (places.stream().anyMatch(peer -> !has(now.get(peer)))) {
             return List.of();
         }
-        boolean enough = places.size() >= wish.rule.least(wish.storage);
         return living.stream()
                 .map(Candidate::peer)
                 .filter(peer -> now.get(peer) == Holding.HELD && !stay.contains(peer))

@@ -1,6 +1,7 @@
 package network.mycelium.ipfs.replication.placement;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /// How much content matters: how far a node must be trusted to keep a replica, and how many there are at least.
@@ -26,6 +27,16 @@ public enum StorageClass {
     /// How many nodes keep it at least, while so many are trusted enough.
     public int replicas() {
         return replicas;
+    }
+
+    /// This class and those that matter less, in that order.
+    public List<StorageClass> andLower() {
+        return List.of(values()).subList(ordinal(), values().length);
+    }
+
+    /// The one of two that matters more.
+    public StorageClass orHigher(StorageClass other) {
+        return compareTo(other) <= 0 ? this : other;
     }
 
     /// As people write it: `critical`.

@@ -7,15 +7,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import network.mycelium.ipfs.replication.list.OwnPages;
 import network.mycelium.ipfs.replication.list.Page;
 import network.mycelium.ipfs.replication.list.Pages;
+import network.mycelium.ipfs.replication.list.PinLedger;
+import network.mycelium.ipfs.replication.list.Roster;
 import network.mycelium.ipfs.replication.list.Version;
 import network.mycelium.ipfs.replication.wire.PageCodec;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 
@@ -32,18 +36,20 @@ public final class SharedList {
     private final Log log;
     private final ToLongFunction<PeerId> budget;
     private final Allowances allowances = new Allowances();
-    /// All three guarded by this.
+    /// Guarded by this.
     private final Pages pages = new Pages();
 
     private final OwnPages own = new OwnPages();
     private final List<byte[]> unwritten = new ArrayList<>();
+    private final PinLedger ledger;
 
     /// @param log of this list alone
     /// @param budget how many bytes the pages of a member may have together
-    public SharedList(Envelopes envelopes, Log log, ToLongFunction<PeerId> budget) {
+    public SharedList(Envelopes envelopes, Log log, ToLongFunction<PeerId> budget, Roster roster) {
         this.envelopes = envelopes;
         this.log = log;
         this.budget = budget;
+        this.ledger = new PinLedger(envelopes.self(), pages, own, roster);
         for (long next = log.first(); next < log.next(); ) {
             try {
                 List<byte[]> records = log.read(next, BATCH);
@@ -54,6 +60,7 @@ public final class SharedList {
                 next++;
             }
         }
+        ledger.refresh();
     }
 
     /// Whose pages [#tell] changes.
@@ -66,9 +73,20 @@ public final class SharedList {
         return question.apply(pages);
     }
 
-    /// Forgets what others told who belong to the network no more.
-    public synchronized void forget(Predicate<PeerId> who) {
-        pages.forget(owner -> !owner.equals(envelopes.self()) && who.test(owner));
+    /// Reads or changes pins. The function must keep nothing that changes.
+    public synchronized <T> T pins(Function<PinLedger, T> action) {
+        return action.apply(ledger);
+    }
+
+    public synchronized void changePins(Consumer<PinLedger> change) {
+        change.accept(ledger);
+    }
+
+    /// See [PinLedger#forgetDeparted]. The pages leave the disk too, or a restart would bring their pins back.
+    public void forgetDeparted(Predicate<Cid> stored) {
+        if (pins(all -> all.forgetDeparted(stored))) {
+            rewriteIf(live -> true);
+        }
     }
 
     /// Changes what this node tells. Others learn of it by [#publish].
@@ -92,6 +110,9 @@ public final class SharedList {
                 byte[] envelope = envelopes.seal(PageCodec.DOMAIN, NO_TYPE, bytes);
                 pages.take(envelopes.self(), page, bytes, envelope, Long.MAX_VALUE);
                 news.add(envelope);
+            }
+            if (!news.isEmpty()) {
+                ledger.refresh();
             }
             records.addAll(news);
             records.addAll(unwritten);
@@ -118,6 +139,9 @@ public final class SharedList {
                 news.add(envelope);
                 unwritten.add(envelope);
             }
+        }
+        if (!news.isEmpty()) {
+            ledger.refresh();
         }
         return news;
     }
@@ -147,14 +171,18 @@ public final class SharedList {
     /// Records may come in any order: when they are read again, the newest of each page counts.
     private void write(List<byte[]> records) {
         append(records);
-        if (log.bytes() <= SMALL) {
-            return;
+        if (log.bytes() > SMALL) {
+            rewriteIf(live -> log.bytes() > SMALL + 4 * live);
         }
+    }
+
+    /// @param worthwhile gets the bytes of the pages that count
+    private void rewriteIf(LongPredicate worthwhile) {
         // What was written before this is among the pages that are read after it.
         long first = log.next();
         List<byte[]> all = ask(Pages::envelopes);
         long live = all.stream().mapToLong(envelope -> envelope.length).sum();
-        if (log.bytes() > SMALL + 4 * live) {
+        if (worthwhile.test(live)) {
             append(all);
             log.truncateBefore(first);
         }

@@ -1,5 +1,6 @@
 package network.mycelium.ipfs.replication.wire;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,9 +8,12 @@ import java.util.Optional;
 import network.mycelium.ipfs.replication.list.Held;
 import network.mycelium.ipfs.replication.list.Page;
 import network.mycelium.ipfs.replication.list.Space;
+import network.mycelium.ipfs.replication.list.Unpin;
 import network.mycelium.ipfs.replication.list.Wanted;
+import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.ipfs.replication.placement.Demand;
 import network.mycelium.ipfs.replication.placement.StorageClass;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -31,13 +35,7 @@ public final class PageCodec {
 
     public static byte[] encode(Page page) {
         var out = new ProtoWriter().varint(1, page.number()).varint(2, page.sequence());
-        page.wanted()
-                .forEach((root, wanted) -> out.message(
-                        3,
-                        new ProtoWriter()
-                                .bytes(1, root.bytes())
-                                .varint(2, CLASSES.indexOf(wanted.storage()))
-                                .varint(3, wanted.bytes())));
+        page.wanted().forEach((root, wanted) -> out.message(3, wanted(root, wanted)));
         page.held()
                 .forEach((root, held) -> out.message(
                         4,
@@ -53,7 +51,28 @@ public final class PageCodec {
                                 .varint(2, space.full())
                                 .varint(3, space.load())
                                 .varint(4, space.closing() ? 1 : 0)));
+        for (Unpin unpin : page.unpins()) {
+            var entry = new ProtoWriter();
+            unpin.root().ifPresent(root -> entry.bytes(1, root.bytes()));
+            out.message(6, entry.message(2, origin(unpin.origin())));
+        }
         return out.toBytes();
+    }
+
+    private static ProtoWriter wanted(Cid root, Wanted wanted) {
+        var out = new ProtoWriter()
+                .bytes(1, root.bytes())
+                .varint(2, CLASSES.indexOf(wanted.storage()))
+                .varint(3, wanted.bytes());
+        if (wanted.since() > 0) {
+            out.varint(4, wanted.since());
+        }
+        wanted.inherited().forEach(origin -> out.message(5, origin(origin)));
+        return out;
+    }
+
+    private static ProtoWriter origin(Origin origin) {
+        return new ProtoWriter().bytes(1, origin.owner().bytes()).varint(2, origin.since());
     }
 
     /// @throws IllegalArgumentException if it is none, or beyond a limit
@@ -66,6 +85,7 @@ public final class PageCodec {
         Map<Cid, Wanted> wanted = new LinkedHashMap<>();
         Map<Cid, Held> held = new LinkedHashMap<>();
         Optional<Space> space = Optional.empty();
+        List<Unpin> unpins = new ArrayList<>();
         var in = new ProtoReader(bytes);
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
@@ -74,10 +94,11 @@ public final class PageCodec {
                 case 3 -> wanted(in.message(), wanted);
                 case 4 -> held(in.message(), held);
                 case 5 -> space = Optional.of(space(in.message()));
+                case 6 -> unpins.add(unpin(in.message()));
                 default -> {}
             }
         }
-        return new Page(number, sequence, wanted, held, space);
+        return new Page(number, sequence, wanted, held, space, unpins);
     }
 
     static long bounded(ProtoReader in, long most) {
@@ -100,15 +121,51 @@ public final class PageCodec {
         Cid root = null;
         StorageClass storage = StorageClass.STANDARD;
         long bytes = 0;
+        long since = 0;
+        List<Origin> inherited = new ArrayList<>();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> root = cid(in);
                 case 2 -> storage = CLASSES.get((int) bounded(in, CLASSES.size() - 1));
                 case 3 -> bytes = bounded(in, Long.MAX_VALUE);
+                case 4 -> since = bounded(in, Long.MAX_VALUE);
+                case 5 -> inherited.add(origin(in.message()));
                 default -> {}
             }
         }
-        once(root, into.put(root, new Wanted(storage, bytes)));
+        once(root, into.put(root, new Wanted(storage, bytes, since, inherited)));
+    }
+
+    private static Origin origin(ProtoReader in) {
+        PeerId owner = null;
+        long since = 0;
+        for (int field; (field = in.next()) != 0; ) {
+            switch (field) {
+                case 1 -> owner = PeerId.parse(in.bytes());
+                case 2 -> since = bounded(in, Long.MAX_VALUE);
+                default -> {}
+            }
+        }
+        if (owner == null) {
+            throw new IllegalArgumentException("The origin of a pin names no member");
+        }
+        return new Origin(owner, since);
+    }
+
+    private static Unpin unpin(ProtoReader in) {
+        Optional<Cid> root = Optional.empty();
+        Origin origin = null;
+        for (int field; (field = in.next()) != 0; ) {
+            switch (field) {
+                case 1 -> root = in.length() == 0 ? Optional.empty() : Optional.of(cid(in));
+                case 2 -> origin = origin(in.message());
+                default -> {}
+            }
+        }
+        if (origin == null) {
+            throw new IllegalArgumentException("A tombstone names no pin");
+        }
+        return new Unpin(root, origin);
     }
 
     private static void held(ProtoReader in, Map<Cid, Held> into) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.replication.placement.Placement.Holding;
 import network.mycelium.ipfs.replication.placement.Placement.Wish;
@@ -145,9 +147,27 @@ class PlacementTest {
             }
             network.join(77);
             for (Wish wish : network.wishes) {
-                int before = network.replicas.get(wish.root()).size();
+                // A replica on a less trusted node only stands in, and moves when a trusted one comes.
+                int before = (int) network.replicas.get(wish.root()).keySet().stream()
+                        .filter(peer -> network.living.get(peer).trust()
+                                >= wish.storage().trust())
+                        .count();
                 assertThat(network.settle(wish)).isLessThanOrEqualTo(Math.max(0, wish.replicas() - before));
             }
+        });
+    }
+
+    @Test
+    void a_class_never_gets_fewer_replicas_than_a_lower_one() {
+        Seeds.each(60, seed -> {
+            var network = new Network(seed);
+            List<Integer> counts = Stream.of(StorageClass.values())
+                    .map(storage -> new Wish(root(1), storage, storage.replicas(), 1, Layout.EVEN, PlacementRule.NONE))
+                    .map(wish -> Placement.of(wish, network.living.values(), Map.of())
+                            .places()
+                            .size())
+                    .toList();
+            assertThat(counts).isSortedAccordingTo(Comparator.reverseOrder());
         });
     }
 

@@ -9,10 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.replication.list.Held;
 import network.mycelium.ipfs.replication.list.Page;
+import network.mycelium.ipfs.replication.list.Space;
+import network.mycelium.ipfs.replication.list.Unpin;
+import network.mycelium.ipfs.replication.list.Wanted;
+import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
+import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
@@ -51,10 +57,36 @@ class MessagesTest {
                 .where("Page.number", any -> 5L)
                 .where("Page.sequence", RandomMessages.numbers(1, Page.MAX_SEQUENCE))
                 .where("Page.space", any -> null)
+                .where("Page.unpins", any -> null)
+                .where("Origin.owner", PEER)
                 .where("Wanted.root", MessagesTest::ofPageFive)
                 .where("Held.root", MessagesTest::ofPageFive)
                 .where("Held.demand", RandomMessages.numbers(0, 3));
         Comparisons.check(SCHEMA.message("Page"), messages, random, PageCodec::decode, PageCodec::encode);
+    }
+
+    @Test
+    void tombstones_survive_the_wire_and_the_fullest_pages_fit() {
+        var random = new Random(Seeds.first());
+        var origin = new Origin(PeerId.parse((byte[]) PEER.apply(random)), Page.MAX_SEQUENCE);
+        List<Unpin> unpins = IntStream.range(0, Page.MAX_UNPINS)
+                .mapToObj(i -> new Unpin(i == 0 ? Optional.empty() : Optional.of(root(random)), origin))
+                .toList();
+        var space = new Page(Page.SPACE, 1, Map.of(), Map.of(), Optional.of(Space.of(1, 0, 0)), unpins);
+        assertThat(PageCodec.decode(PageCodec.encode(space))).isEqualTo(space);
+
+        Map<Cid, Wanted> wanted = new HashMap<>();
+        Map<Cid, Held> held = new HashMap<>();
+        for (int i = 0; i < Page.MAX_HELD; i++) {
+            Cid root = Cid.parse(ofPageFive(random));
+            held.put(root, new Held(3, true));
+            if (i < Page.MAX_WANTED) {
+                List<Origin> from = i < Page.MAX_ORIGINS ? List.of(origin) : List.of();
+                wanted.put(root, new Wanted(StorageClass.PUBLIC, 1L << 40, from.isEmpty() ? 1L << 40 : 0, from));
+            }
+        }
+        var full = new Page(5, Page.MAX_SEQUENCE, wanted, held, Optional.empty());
+        assertThat(PageCodec.decode(PageCodec.encode(full))).isEqualTo(full);
     }
 
     @Test
