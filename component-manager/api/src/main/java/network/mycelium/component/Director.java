@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.component.state.DrainParticipant;
 import network.mycelium.identity.IdentityException;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -188,6 +189,11 @@ public interface Director {
     /// @param until empty: now
     /// @throws RefusedException if that cannot be kept on disk
     void maintain(Optional<Instant> until) throws RefusedException;
+
+    /// The components and instances that have yet to leave this node; empty while it is not in maintenance.
+    default Optional<List<DrainParticipant.Remaining>> undrained() {
+        return Optional.empty();
+    }
 
     /// The peer ids of the members on which a directive's component should run now.
     List<String> placement(Directive directive);

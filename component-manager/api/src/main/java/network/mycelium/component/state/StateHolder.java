@@ -18,6 +18,11 @@ public interface StateHolder {
     /// it, because an older version signed them.
     boolean isStateful(Directive directive);
 
+    /// Whether the places of such an instance are one owner and its standbys, rather than separate replicas.
+    default boolean isReplicated(Directive directive) {
+        return false;
+    }
+
     /// Whether the component moves the instance's data when its [StateBinding] gets a target.
     default boolean canMove(String instance) {
         return false;

@@ -16,10 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.DirectedComponents;
-import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Director;
@@ -29,7 +27,6 @@ import network.mycelium.component.director.fence.FencedComponents;
 import network.mycelium.component.director.instance.DirectedInstances;
 import network.mycelium.component.director.instance.Explanation;
 import network.mycelium.component.director.instance.InstanceDirection;
-import network.mycelium.component.director.instance.LocalInstances;
 import network.mycelium.component.director.member.FailureDetector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Machine;
@@ -41,8 +38,10 @@ import network.mycelium.component.director.publish.DirectivePublisher;
 import network.mycelium.component.director.report.DirectionNews;
 import network.mycelium.component.director.rollout.RolloutStateFile;
 import network.mycelium.component.director.rollout.Rollouts;
+import network.mycelium.component.director.state.NodeLedger;
 import network.mycelium.component.director.statement.DesiredState;
 import network.mycelium.component.fence.Fencing;
+import network.mycelium.component.state.DrainParticipant.Remaining;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
@@ -80,6 +79,7 @@ public final class NetworkDirector implements Director {
     private final Maintenance maintenance;
     private final FencedComponents fenced;
     private final Reconciler reconciler;
+    private final OutcomeApplier applier;
     private final Resources resources = Machine.resources();
     private final Machine machine = new Machine();
     private final HeapGuard heap = new HeapGuard();
@@ -88,6 +88,7 @@ public final class NetworkDirector implements Director {
     private final Rollouts rollouts;
     private final Scheduler scheduler;
     private final InstanceDirection instances;
+    private final NodeLedger ledger;
     private final BootPhase phase;
     private final long booted;
     /// There while this node belongs to a network.
@@ -98,7 +99,6 @@ public final class NetworkDirector implements Director {
     private final DirectionNews news = new DirectionNews();
     private volatile DirectorConfig config;
     private byte[] lastReport = {};
-    private LocalInstances.Part part = LocalInstances.Part.NONE;
     private volatile Scheduler.Outcome outcome = Scheduler.Outcome.NONE;
     private volatile List<LiveMember> living = List.of();
 
@@ -126,7 +126,9 @@ public final class NetworkDirector implements Director {
             @Reference ComponentManager manager,
             @Reference DirectedComponents directedComponents,
             @Reference Fencing fencing,
-            @Reference RepositoryIndex indexes) {
+            @Reference RepositoryIndex indexes,
+            @Reference NodeLedger ledger) {
+        this.ledger = ledger;
         this.host = host;
         this.looks = new Looks(this::look, heap::exhausted);
         this.identity = identity;
@@ -141,14 +143,15 @@ public final class NetworkDirector implements Director {
         this.maintenance = new Maintenance(state.resolve("maintenance"), InstantSource.system());
         this.fenced = new FencedComponents(fencing, this.directedComponents, looks::now, System::nanoTime);
         this.reconciler = new Reconciler(manager, indexes::sources, this::failed, System::nanoTime);
+        this.applier = new OutcomeApplier(reconciler, this.directedComponents);
         this.observed = new ObservedState(host.id(), identity, presence, roles, maintenance::until);
-        this.publisher =
-                new DirectivePublisher(statements, desired, observed, indexes, directedComponents, looks::isClosed);
+        this.publisher = new DirectivePublisher(
+                statements, desired, observed, indexes, directedComponents, ledger::view, looks::isClosed);
         this.config = config;
         LongSupplier patience =
                 () -> 1000L * Math.clamp(this.config.patience_seconds(), 0, DirectorConfig.MAX_PATIENCE);
         this.detector = new FailureDetector(patience);
-        this.instances = new InstanceDirection(state, this.directedComponents, () -> healths, patience);
+        this.instances = new InstanceDirection(state, this.directedComponents, () -> healths, ledger, patience);
         this.phase = new BootPhase(
                 () -> Duration.ofSeconds(Math.clamp(this.config.alone_seconds(), 0, DirectorConfig.MAX_ALONE)));
         var trials = new RolloutStateFile(state.resolve("rollouts"));
@@ -160,6 +163,7 @@ public final class NetworkDirector implements Director {
     void activate() {
         listening.add(statements.listen(statement -> looks.now()));
         listening.add(presence.listen(looks::soon));
+        listening.add(ledger.listen(looks::soon));
         looks.start();
         heap.watch(looks::now);
     }
@@ -181,48 +185,24 @@ public final class NetworkDirector implements Director {
         long now = ObservedState.nowMillis();
         living = detector.look(now, heard, peers);
         NetworkView view = observed.view(living, members, phase.isSettled());
-        DesiredState.Directives all = desired.directives();
+        DesiredState.Directives all = desired.directives().map(ledger.view()::effective);
         DesiredState.Directives components = all.ofComponents();
         directedComponents.follow(desired.policies());
         LocalRoles own = localRoles();
         fenced.adopt(all.given().stream()
                 .filter(one -> one.once() == Directive.Once.FENCED)
                 .map(Directive::key));
-        part = instances.look(
-                all.ofInstances(),
-                DesiredState.unreadable(all),
-                observed.view(instances.living(now, heard, peers), members, phase.isSettled()),
-                fenced.held());
+        var part = instances.look(
+                all, observed.view(instances.living(now, heard, peers), members, phase.isSettled()), fenced.held());
         outcome = scheduler
                 .decide(components, own, view, phase.hasHeard(), fenced.held())
-                .with(part, components.given(), directedComponents.busy());
+                .with(part, components.given(), instances.busy(components.given()));
         fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
         news.log(ignored());
         news.look(all.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         Optional<Instant> maintained = maintenance.until();
-        if (maintained.isPresent()) {
-            reconciler.keep(outcome.wanted(), outcome.elsewhere());
-            hold(directedComponents.heldOfComponents());
-        } else {
-            reconcile();
-        }
+        applier.apply(outcome, part.terms(), maintained.isPresent());
         report(own, maintained);
-    }
-
-    /// Settings come before what needs them, and go after it.
-    private void reconcile() {
-        List<Assignment> wanted = outcome.wanted();
-        hold(AssignedTerms.during(wanted, directedComponents.heldOfComponents()));
-        reconciler.reconcile(wanted, outcome.elsewhere());
-        hold(AssignedTerms.of(wanted, directedComponents.heldOfComponents()));
-    }
-
-    private void hold(List<Terms> terms) {
-        try {
-            directedComponents.hold(AssignedTerms.withFenced(outcome.fencedComponents(), terms), part.terms());
-        } catch (ComponentException e) {
-            LOG.log(Level.WARNING, "settings stay as they were; it is tried again: " + e.getMessage(), e);
-        }
     }
 
     private void report(LocalRoles own, Optional<Instant> maintained) {
@@ -237,6 +217,7 @@ public final class NetworkDirector implements Director {
         byte[] report = new NodeState(running, maintained, taken, untaken, resources)
                 .with(told == null ? Map.of() : told.report())
                 .with(machine.offer(config.instance_memory_percent(), config.instance_devices()))
+                .withLedger(ledger.digest())
                 .toBytes();
         if (!Arrays.equals(report, lastReport)) {
             lastReport = report;
@@ -265,7 +246,9 @@ public final class NetworkDirector implements Director {
 
     @Override
     public List<String> placement(Directive directive) {
-        List<String> holders = directive.once() == Directive.Once.FENCED ? holders(directive.key()) : List.<String>of();
+        List<String> holders = ledger.view().effective(directive).once() == Directive.Once.FENCED
+                ? holders(directive.key())
+                : List.<String>of();
         return holders.isEmpty()
                 ? instances
                         .placed(directive)
@@ -346,10 +329,17 @@ public final class NetworkDirector implements Director {
     }
 
     private Explanation explained(Directive directive) {
-        return Explanation.of(
-                directive,
-                desired.directives().ofInstances(),
-                directive.instance().isEmpty() ? living : instances.living());
+        return instances.explain(directive, desired.directives().ofInstances(), living);
+    }
+
+    @Override
+    public List<String> shortfall(Directive directive) {
+        return instances.shortfall(directive);
+    }
+
+    @Override
+    public Optional<List<Remaining>> undrained() {
+        return maintenance.until().map(end -> instances.undrained());
     }
 
     @Override
@@ -390,10 +380,8 @@ public final class NetworkDirector implements Director {
 
     /// This node leaves its network: nothing is directed any more.
     private void forget() {
+        ledger.forget();
         outcome = Scheduler.Outcome.NONE;
-        part = LocalInstances.Part.NONE;
-        directedComponents.follow(List.of());
-        hold(List.of());
-        directedComponents.halted().keySet().forEach(directedComponents::allow);
+        applier.forget();
     }
 }

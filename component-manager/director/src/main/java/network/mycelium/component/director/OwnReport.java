@@ -32,6 +32,6 @@ final class OwnReport {
     }
 
     private static String shown(String problem) {
-        return Texts.shown(problem, NodeState.MAX_TEXT);
+        return Texts.reason(problem, NodeState.MAX_REASON);
     }
 }

@@ -1,5 +1,7 @@
 package network.mycelium.component.director;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,11 +22,13 @@ import network.mycelium.component.director.fence.FakeFencing;
 import network.mycelium.component.director.member.Members;
 import network.mycelium.component.director.member.NetworkRoles;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.state.NodeLedger;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
+import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
@@ -68,10 +72,11 @@ final class FakeNetwork {
                         "instance_memory_percent", a -> 80,
                         "instance_devices", a -> new String[] {"fpga=2", "gpu=0"}));
         var roles = new NetworkRoles(identity(), spread(), presence());
+        Host host = only(Host.class, Map.of("id", a -> self, "handle", a -> (AutoCloseable) () -> {}));
         return new NetworkDirector(
                 context,
                 config,
-                only(Host.class, Map.of("id", a -> self)),
+                host,
                 identity(),
                 spread(),
                 presence(),
@@ -79,7 +84,17 @@ final class FakeNetwork {
                 manager,
                 directed,
                 fencing,
-                indexes());
+                indexes(),
+                ledger(context, host));
+    }
+
+    /// No instance of these tests stores data, so nothing is signed.
+    private NodeLedger ledger(BundleContext context, Host host) {
+        try {
+            return new NodeLedger(context, host, identity(), only(Envelopes.class, Map.of()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// An object of which only some methods do anything.

@@ -3,14 +3,23 @@ package network.mycelium.component.director.command;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import network.mycelium.component.Director;
+import network.mycelium.component.state.DrainParticipant;
+import network.mycelium.component.state.DrainParticipant.Remaining;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
@@ -20,9 +29,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `node:maintenance` leaves the node alone for a while.
+/// `node:maintenance` drains the node, and keeps new work off it for a while.
 @Component
 public final class MaintenanceCommands implements CommandGroup {
+    private static final int DEADLINE_SECONDS = 600;
+    private static final Duration POLL = Duration.ofMillis(250);
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Host host;
 
@@ -30,44 +42,129 @@ public final class MaintenanceCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Director director;
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<DrainParticipant> participants = List.of();
+
     @Override
     public CommandList commands() {
         return CommandList.of(
                 "node",
                 List.of(Command.of(
-                        "maintenance",
-                        "[MINUTES | off]",
-                        "Have others take over, and load and update nothing here for a while",
-                        0,
-                        1)));
+                                "maintenance",
+                                "[MINUTES | off] [--deadline SECONDS] [--detach]",
+                                "Drain this node and wait for that; load and update nothing here for a while",
+                                0,
+                                1)
+                        .flags("--detach")
+                        .valued("--deadline")));
     }
 
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         String duration = a.word(0, "");
+        boolean hasDeadline = !a.all("--deadline").isEmpty();
+        if ((duration.isEmpty() || duration.equals("off")) && (hasDeadline || a.has("--detach"))) {
+            throw new UsageException("--deadline and --detach require MINUTES, as in `node maintenance 30 --detach`.");
+        }
+        if (hasDeadline && a.has("--detach")) {
+            throw new UsageException("--detach does not wait, so it takes no --deadline.");
+        }
         Director directs = NetworkIdentity.needed(director);
         if (duration.isEmpty()) {
             Host self = host;
-            return maintained(self == null ? Optional.empty() : MaintenanceLine.until(directs, self), "");
+            Optional<Instant> until = self == null ? Optional.empty() : MaintenanceLine.until(directs, self);
+            return until.map(end -> status(end, "", remaining(directs))).orElse(ended("Not in maintenance."));
         }
         if (duration.equals("off")) {
             directs.maintain(Optional.empty());
-            return new Shown("The node takes part again.", Map.of("maintenance", Optional.empty()));
+            return ended("The node takes part again.");
         }
-        long minutes;
-        try {
-            minutes = Long.parseUnsignedLong(duration);
-        } catch (NumberFormatException e) {
-            throw new UsageException("Maintenance takes a number of minutes, or off, not " + duration, e);
+        int deadline = a.number("--deadline", DEADLINE_SECONDS);
+        if (deadline < 0) {
+            throw new UsageException("Invalid --deadline %d: expected 0 or more seconds.".formatted(deadline));
         }
-        Instant end = Instant.now().plus(Duration.ofMinutes(minutes));
+        Instant end = Instant.now().plus(Duration.ofMinutes(minutes(duration)));
         directs.maintain(Optional.of(end));
-        return maintained(Optional.of(end), " `node maintenance off` ends it.");
+        List<Remaining> left =
+                a.has("--detach") ? remaining(directs) : await(directs, deadline, a.has("--json") ? null : out);
+        return status(end, " `node maintenance off` ends it.", left);
     }
 
-    private static Shown maintained(Optional<Instant> until, String more) {
+    private static int minutes(String text) {
+        if (!text.matches("\\d{1,9}")) {
+            throw new UsageException("Maintenance takes a number of minutes, or off, not " + text);
+        }
+        return Integer.parseInt(text);
+    }
+
+    private List<Remaining> remaining(Director directs) {
+        Optional<List<Remaining>> directed = directs.undrained();
+        if (directed.isEmpty()) {
+            return List.of();
+        }
+        List<Remaining> all = new ArrayList<>(directed.get());
+        participants.forEach(one -> all.addAll(one.remaining()));
+        return all;
+    }
+
+    /// Waits until all that can move has moved.
+    ///
+    /// @param out for progress; null for none
+    /// @return what cannot move
+    private List<Remaining> await(Director directs, int seconds, PrintStream out)
+            throws CommandException, InterruptedException {
+        long begun = System.nanoTime();
+        Set<Remaining> shown = new HashSet<>();
+        while (true) {
+            List<Remaining> left = remaining(directs);
+            if (left.stream().allMatch(Remaining::blocked)) {
+                return left;
+            }
+            if (System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(seconds)) {
+                throw new CommandException(
+                        1,
+                        "The node is not drained after %d s.%s%nThe drain continues; `node maintenance` shows it."
+                                .formatted(seconds, lines(left)));
+            }
+            if (out != null && System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(1)) {
+                left.stream().filter(one -> !one.blocked() && shown.add(one)).forEach(one -> out.println(line(one)));
+                out.flush();
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+            if (Thread.interrupted()) {
+                throw new InterruptedException("The drain continues; `node maintenance` shows it.");
+            }
+        }
+    }
+
+    private static String line(Remaining one) {
+        return "  %s: %s".formatted(one.name(), one.detail());
+    }
+
+    private static String lines(List<Remaining> left) {
+        return left.stream().map(one -> "\n" + line(one)).collect(Collectors.joining());
+    }
+
+    private static Shown ended(String text) {
+        return new Shown(text, Map.of("maintenance", Optional.empty(), "drained", false, "remaining", List.of()));
+    }
+
+    private static Shown status(Instant end, String more, List<Remaining> left) {
+        String drain = left.isEmpty()
+                ? "The node is drained."
+                : (left.stream().allMatch(Remaining::blocked) ? "These cannot move:" : "The drain is under way:")
+                        + lines(left);
         return new Shown(
-                until.map(end -> "In maintenance until " + end + "." + more).orElse("Not in maintenance."),
-                Map.of("maintenance", until));
+                "In maintenance until %s.%s\n%s".formatted(end, more, drain),
+                Map.of(
+                        "maintenance",
+                        Optional.of(end),
+                        "drained",
+                        left.isEmpty(),
+                        "remaining",
+                        left.stream()
+                                .map(one ->
+                                        Map.of("name", one.name(), "blocked", one.blocked(), "detail", one.detail()))
+                                .toList()));
     }
 }

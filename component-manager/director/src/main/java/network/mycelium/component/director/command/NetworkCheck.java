@@ -3,8 +3,11 @@ package network.mycelium.component.director.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.service.component.annotations.Component;
@@ -23,6 +26,9 @@ public final class NetworkCheck implements HealthCheck {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Host host;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile InstanceStates states;
 
     @Override
     public String name() {
@@ -58,6 +64,7 @@ public final class NetworkCheck implements HealthCheck {
         Host self = host;
         String peer = self == null ? "" : self.id().toString();
         nodes.stream().filter(node -> node.peer().equals(peer)).forEach(node -> here(node, problems));
+        there.directives().forEach(directive -> unplaced(there, directive, problems));
         there.ignored().stream()
                 // What one member reports must not make all others look unwell.
                 .filter(one -> !one.kind().equals("report"))
@@ -69,9 +76,26 @@ public final class NetworkCheck implements HealthCheck {
         return new Finding("%d of %d members heard".formatted(heard, nodes.size()), problems);
     }
 
+    /// Fewer stateless replicas than asked for are no fault as long as some run.
+    private void unplaced(Director director, Directive directive, List<Problem> problems) {
+        InstanceStates data = states;
+        for (String reason : director.shortfall(directive)) {
+            if (data != null && !data.bindings(directive.key()).isEmpty()) {
+                problems.add(
+                        new Problem(
+                                directive.key() + ": " + reason,
+                                "bring the node with its data back, or add capacity; for data that is lost, see \"Volumes and disks\" in docs/dead-hosts.md"));
+            } else if (director.placement(directive).isEmpty()) {
+                problems.add(new Problem(
+                        "%s runs nowhere: %s".formatted(directive.key(), reason),
+                        "add a node that can run it, or lower what it needs"));
+            }
+        }
+    }
+
     private static void here(NodeReport node, List<Problem> problems) {
         node.components().stream()
-                .filter(component -> UNDONE.contains(component.state()))
+                .filter(component -> UNDONE.contains(component.state()) || isFailedInstance(component))
                 .forEach(c -> problems.add(new Problem(
                         "%s is directed to run here and is %s: %s".formatted(c.component(), c.state(), c.problem()),
                         "mend what it says, or direct another version; `network plan` and `component why "
@@ -80,5 +104,10 @@ public final class NetworkCheck implements HealthCheck {
                 .forEach((role, why) -> problems.add(new Problem(
                         "the role %s is not taken: %s".formatted(role, why),
                         "provide what it takes, or `network demote` this node")));
+    }
+
+    /// The check of components does not see instances.
+    private static boolean isFailedInstance(Director.Running running) {
+        return running.component().contains("/") && running.state().equals(NodeState.FAILED);
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director;
+import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.statement.InstanceCodec;
 import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.NetworkIdentity;
@@ -271,7 +272,19 @@ public final class NetworkCommands implements CommandGroup {
         return said.waits("directive", given.key())
                 ? "%s on %s, number %d. %s"
                         .formatted(what(given), on(given), given.sequence(), said.told("directive", given.key()))
-                : "Directed: %s on %s, number %d.".formatted(what(given), on(given), given.sequence());
+                : "Directed: %s on %s, number %d.%s"
+                        .formatted(what(given), on(given), given.sequence(), excluded(given));
+    }
+
+    /// "All" does not include members with less than standard access.
+    private String excluded(Directive given) {
+        long count = identity.members().stream()
+                .filter(member -> !member.revoked() && !LiveMember.takesPart(member))
+                .count();
+        return given.count() != Directive.ALL || count == 0
+                ? ""
+                : "\nMembers with less than standard access do not load it: %d. `network status` lists them."
+                        .formatted(count);
     }
 
     private static String what(Directive given) {

@@ -1,16 +1,21 @@
 package network.mycelium.component.director.command;
 
 import java.io.PrintStream;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.director.instance.Revisions;
+import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.Versions;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -35,9 +40,13 @@ public final class NetworkReports implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile Director director;
 
+    private final NetworkIdentity identity;
+
     /// @param identity these commands are there as long as it is
     @Activate
-    public NetworkReports(@Reference NetworkIdentity identity) {}
+    public NetworkReports(@Reference NetworkIdentity identity) {
+        this.identity = identity;
+    }
 
     @Override
     public CommandList commands() {
@@ -191,6 +200,8 @@ public final class NetworkReports implements CommandGroup {
         Table table = Table.of("component", "wanted", "node", "runs", "difference");
         Director all = NetworkIdentity.needed(director);
         List<Director.NodeReport> nodes = all.nodes();
+        Map<String, Member> members = new HashMap<>();
+        identity.members().forEach(member -> members.put(member.peer().toString(), member));
         for (Directive directive : all.directives()) {
             List<String> placed = all.placement(directive);
             for (Director.NodeReport node : nodes) {
@@ -213,10 +224,46 @@ public final class NetworkReports implements CommandGroup {
                             runs.map(Director.Running::version).orElse(""),
                             told.map(c -> c.state().toLowerCase(Locale.ROOT) + ": " + c.problem())
                                     .orElseGet(() -> difference(directive, wanted, node, runs)));
+                } else if (directive.count() == Directive.ALL) {
+                    absence(node, directive, members.get(node.peer()))
+                            .ifPresent(why -> table.row(
+                                    directive.key(), node.alive() ? "no" : versions(directive), node.name(), "", why));
                 }
+            }
+            all.shortfall(directive).forEach(why -> table.row(directive.key(), versions(directive), "", "", why));
+            if (directive.instance().isEmpty() && placed.size() < directive.count()) {
+                table.row(
+                        directive.key(),
+                        versions(directive),
+                        "",
+                        "",
+                        "%d of %d replicas have no node"
+                                .formatted(directive.count() - placed.size(), directive.count()));
             }
         }
         return table;
+    }
+
+    /// Why a member does not run what is directed to all; empty if the directive does not select it.
+    ///
+    /// @param member null if it has just left
+    private static Optional<String> absence(Director.NodeReport node, Directive directive, Member member) {
+        if (member == null) {
+            return Optional.empty();
+        }
+        // What resources it has, an unreachable node does not report.
+        Set<String> roles = new HashSet<>(node.roles());
+        roles.addAll(member.roles());
+        if (!directive
+                .selector()
+                .selects(roles, member.labels(), directive.selector().least())) {
+            return Optional.empty();
+        }
+        if (!LiveMember.takesPart(member)) {
+            return Optional.of("a member with %s access loads nothing that is directed"
+                    .formatted(member.access().text()));
+        }
+        return node.alive() ? Optional.empty() : Optional.of("the node is not heard");
     }
 
     /// Of an instance that of its settings, as nodes report it.

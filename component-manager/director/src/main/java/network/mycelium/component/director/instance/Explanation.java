@@ -14,6 +14,7 @@ import network.mycelium.component.Director.Candidate;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
+import network.mycelium.component.director.state.StateView;
 
 /// Why a directive places something on some members and not on others.
 public final class Explanation {
@@ -27,17 +28,29 @@ public final class Explanation {
     /// @param given all directives of instances; this one counts in place of that with the same key
     /// @param living who counts as living
     public static Explanation of(Directive directive, Collection<Directive> given, Collection<LiveMember> living) {
+        return of(directive, given, living, StateView.EMPTY);
+    }
+
+    /// The same, given where the data of instances is.
+    public static Explanation of(
+            Directive directive, Collection<Directive> given, Collection<LiveMember> living, StateView state) {
         List<Directive> all = new ArrayList<>(given);
         all.removeIf(one -> one.key().equals(directive.key()));
         if (!directive.instance().isEmpty()) {
             all.add(directive);
         }
-        return new Explanation(directive, new InstancePlacement(all, living), living);
+        return new Explanation(directive, new InstancePlacement(all, living, state), living);
     }
 
     /// Why an instance would run nowhere, member by member; empty if it runs somewhere or is to run nowhere.
     public List<String> objections() {
         if (!placed.isEmpty() || directive.count() == 0) {
+            return List.of();
+        }
+        // It waits for the node with its data anyway, and may be changed meanwhile.
+        if (instances.pin(directive.key()).stream()
+                .flatMap(pin -> pin.bindings().stream())
+                .anyMatch(binding -> !living.containsKey(binding.owner()))) {
             return List.of();
         }
         return living.values().stream()
@@ -60,6 +73,10 @@ public final class Explanation {
         return placed;
     }
 
+    InstancePlacement instances() {
+        return instances;
+    }
+
     /// Member by member.
     public List<Candidate> of(List<NodeReport> nodes) {
         return nodes.stream()
@@ -72,6 +89,17 @@ public final class Explanation {
         if (one == null) {
             return "is not heard";
         }
+        if (!directive.instance().isEmpty() && placed.contains(peer)) {
+            return instances.why(directive.key(), peer);
+        }
+        if (!directive.instance().isEmpty() || !Placement.mayRun(directive, one)) {
+            return why(directive, one, instances);
+        }
+        return placed.contains(peer) ? "" : "%d of %d wanted run elsewhere".formatted(placed.size(), directive.count());
+    }
+
+    /// Why a member is not among the places of a directive.
+    static String why(Directive directive, LiveMember one, InstancePlacement instances) {
         if (!LiveMember.takesPart(one.member())) {
             return "has %s access, and standard is needed"
                     .formatted(one.member().access().name().toLowerCase(java.util.Locale.ROOT));
@@ -83,10 +111,7 @@ public final class Explanation {
         if (!Placement.mayRun(directive, one)) {
             return "is in maintenance";
         }
-        if (!directive.instance().isEmpty()) {
-            return instances.why(directive.key(), peer);
-        }
-        return placed.contains(peer) ? "" : "%d of %d wanted run elsewhere".formatted(placed.size(), directive.count());
+        return instances.why(directive.key(), one.peer());
     }
 
     private static String unselected(LiveMember one, Selector selector) {

@@ -6,12 +6,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director.Running;
@@ -22,7 +24,11 @@ import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.rollout.RolloutStateFile;
 import network.mycelium.component.director.rollout.Rollouts;
+import network.mycelium.component.director.state.Homes;
+import network.mycelium.component.director.state.NodeLedger;
+import network.mycelium.component.director.statement.DesiredState;
 import network.mycelium.component.director.statement.Versions;
+import network.mycelium.component.state.DrainParticipant.Remaining;
 
 /// This node's part in what is directed of instances, and what it tells of them. One thread at a time looks; questions
 /// about places may come from any.
@@ -36,7 +42,12 @@ public final class InstanceDirection {
     private final LocalInstances local;
     private final InstanceReports reports;
     private final FailureDetector detector;
-    private List<Directive> directives = List.of();
+    private final NodeLedger ledger;
+    private final Drain drain;
+    private volatile List<Directive> directives = List.of();
+    /// Null before the first look.
+    private volatile NetworkView network;
+    private volatile Optional<List<Remaining>> undrained = Optional.empty();
     private volatile List<LiveMember> living = List.of();
 
     /// @param state the folder of this node's state
@@ -45,12 +56,15 @@ public final class InstanceDirection {
             Path state,
             DirectedInstances components,
             Supplier<? extends Collection<InstanceHealth>> healths,
+            NodeLedger ledger,
             LongSupplier patience) {
+        this.ledger = ledger;
+        this.drain = new Drain(ledger.ownership());
         this.components = components;
         this.healths = healths;
         var trials = new RolloutStateFile(state.resolve("instance-rollouts"));
         this.rollouts = Rollouts.ofInstances(trials.read(), trials);
-        this.local = new LocalInstances(rollouts, InstantSource.system());
+        this.local = new LocalInstances(rollouts, InstantSource.system(), ledger::view);
         this.reports = new InstanceReports(System::nanoTime);
         this.detector = new FailureDetector(() -> Math.min(PATIENCE.toMillis(), patience.getAsLong()));
     }
@@ -63,15 +77,61 @@ public final class InstanceDirection {
         return living;
     }
 
-    /// @param given directives of instances
-    /// @param unreadable keys about which something is said that this node cannot read
+    /// @param all directives of components and instances, as [StateView#effective] gives them
     /// @param view with those who count as living
     /// @param fences keys whose fence this node has
-    public LocalInstances.Part look(
-            List<Directive> given, Set<String> unreadable, NetworkView view, Set<String> fences) {
+    public LocalInstances.Part look(DesiredState.Directives all, NetworkView view, Set<String> fences) {
+        List<Directive> given = all.ofInstances();
         directives = given;
+        network = view;
+        Set<String> here = held().stream().map(Terms::component).collect(Collectors.toCollection(HashSet::new));
+        ledger.observe(given, view, here);
         rollouts.follow(given.stream().map(Revisions::asVersions).toList());
-        return local.decide(given, unreadable, view, view.settled(), held(), fences);
+        LocalInstances.Part part =
+                local.decide(given, DesiredState.unreadable(all), view, view.settled(), held(), fences);
+        InstancePlacement placement = local.placement();
+        ledger.evacuate(placement::destination, key -> placement.of(key).contains(view.self()));
+        healths.get().forEach(one -> one.instances().keySet().forEach(name -> here.add(one.component() + "/" + name)));
+        undrained = drain.look(all.given(), here, placement, view, ledger.view());
+        return part;
+    }
+
+    /// The components that stay loaded here: they have instances, or data unless they are directed to run nowhere.
+    public Set<String> busy(List<Directive> ofComponents) {
+        Set<String> busy = ledger.storing();
+        ofComponents.stream().filter(one -> one.count() == 0).forEach(one -> busy.remove(one.component()));
+        busy.addAll(components.busy());
+        return busy;
+    }
+
+    /// What has yet to leave this node, which is in maintenance. From any thread.
+    public List<Remaining> undrained() {
+        return undrained.orElse(List.of(new Remaining("placement", false, "is being computed")));
+    }
+
+    /// Where a directive would be placed. From any thread.
+    ///
+    /// @param given all directives of instances
+    /// @param members who counts as living when components are placed
+    public Explanation explain(Directive directive, List<Directive> given, List<LiveMember> members) {
+        Optional<Directive> before =
+                given.stream().filter(one -> one.key().equals(directive.key())).findFirst();
+        return directive.instance().isEmpty()
+                ? Explanation.of(directive, given, members, ledger.view())
+                : Explanation.of(Homes.carried(directive, before), given, living, ledger.view());
+    }
+
+    /// See [Director#shortfall]. From any thread.
+    public List<String> shortfall(Directive directive) {
+        NetworkView view = network;
+        if (view == null || !view.settled() || directive.instance().isEmpty() || directive.count() <= 0) {
+            return List.of();
+        }
+        InstancePlacement last = local.placement();
+        InstancePlacement placement = last.knows(ledger.view().effective(directive))
+                ? last
+                : explain(directive, directives, living).instances();
+        return new Shortfall(directive, placement, view, ledger.view()).reasons();
     }
 
     private List<Terms> held() {
@@ -105,7 +165,9 @@ public final class InstanceDirection {
     /// Peer ids of the members on which an instance should run, if it is directed just so. From any thread.
     public Optional<List<String>> placed(Directive directive) {
         InstancePlacement last = local.placement();
-        return last.knows(directive) ? Optional.of(last.of(directive.key())) : Optional.empty();
+        return last.knows(ledger.view().effective(directive))
+                ? Optional.of(last.of(directive.key()))
+                : Optional.empty();
     }
 
     /// How the roll-out of an instance goes that does not concern this node perhaps: who rejected it, or how many have
@@ -140,11 +202,6 @@ public final class InstanceDirection {
     /// In which waves an instance changes its settings. From any thread.
     public List<List<String>> waves(Directive directive) {
         return rollouts.waves(Revisions.asVersions(directive));
-    }
-
-    /// Who counts as living when instances are placed.
-    public List<LiveMember> living() {
-        return living;
     }
 
     public void close() {

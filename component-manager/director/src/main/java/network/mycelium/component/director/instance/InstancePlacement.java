@@ -6,17 +6,21 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import network.mycelium.component.Directive;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
+import network.mycelium.component.director.state.Pin;
+import network.mycelium.component.director.state.StateView;
 
 /// On which nodes all instances run: worked out from the directives and from what members say of themselves, and so
 /// alike on every node that heard the same.
 ///
 /// The more important ones choose first, by what they need and what the others left; those of the same priority keep
 /// what they have before any of them gets more. Whoever has an instance keeps it, unless a more important one needs
-/// the room or another member is clearly better; few of those moves are under way at a time.
+/// the room or another member is clearly better; few of those moves are under way at a time. An instance with
+/// data is placed first in its class, and only where that data is.
 public final class InstancePlacement {
     private static final int MAX_MOVES = 8;
     /// Of so many members one more moves at a time.
@@ -26,22 +30,27 @@ public final class InstancePlacement {
     private final Map<String, Wish> wishes = new TreeMap<>();
     private final Map<String, Site> byPeer = new HashMap<>();
 
+    /// Of instances that have stored nothing yet.
+    public InstancePlacement(Collection<Directive> instances, Collection<LiveMember> living) {
+        this(instances, living, StateView.EMPTY);
+    }
+
     /// @param instances directives of instances
     /// @param living who counts as living
-    public InstancePlacement(Collection<Directive> instances, Collection<LiveMember> living) {
+    public InstancePlacement(Collection<Directive> instances, Collection<LiveMember> living, StateView state) {
         sites = living.stream()
                 .filter(one -> !one.state().offer().isNone())
                 .sorted(Comparator.comparing(LiveMember::peer))
                 .map(Site::new)
                 .toList();
         sites.forEach(site -> byPeer.put(site.member.peer(), site));
-        instances.forEach(one -> wishes.put(one.key(), new Wish(one, selected(one))));
+        instances.forEach(one -> wishes.put(one.key(), new Wish(one, selected(one), state.pin(one))));
         reckon();
         Map<Integer, List<Wish>> classes = new TreeMap<>(Comparator.reverseOrder());
         wishes.values()
                 .forEach(wish -> classes.computeIfAbsent(wish.directive.priority(), p -> new ArrayList<>())
                         .add(wish));
-        classes.values().forEach(InstancePlacement::place);
+        classes.values().forEach(this::place);
         rebalance();
     }
 
@@ -65,7 +74,8 @@ public final class InstancePlacement {
     }
 
     /// Each gets one place in turn, so that none goes without where others have many.
-    private static void place(List<Wish> alike) {
+    private void place(List<Wish> alike) {
+        alike.forEach(wish -> wish.keepWithData(byPeer));
         alike.forEach(Wish::keep);
         List<Wish> open = new ArrayList<>(alike);
         while (!open.isEmpty()) {
@@ -89,6 +99,25 @@ public final class InstancePlacement {
         return wish == null
                 ? List.of()
                 : wish.sites.stream().map(site -> site.member.peer()).toList();
+    }
+
+    /// The best other node for the data of a pinned instance.
+    public Optional<String> destination(String key) {
+        return Optional.ofNullable(wishes.get(key))
+                .filter(wish -> wish.pin.isPresent())
+                .flatMap(Wish::destination)
+                .map(site -> site.member.peer());
+    }
+
+    /// Empty if no data binds the instance to nodes.
+    Optional<Pin> pin(String key) {
+        return Optional.ofNullable(wishes.get(key)).flatMap(wish -> wish.pin);
+    }
+
+    /// Whether nodes that could run an instance have no capacity for it.
+    boolean lacksRoom(String key) {
+        Wish wish = wishes.get(key);
+        return wish != null && wish.sites.size() < wish.wanted();
     }
 
     /// Whether this directive is among those that were placed.
@@ -134,6 +163,13 @@ public final class InstancePlacement {
         String reserved = "%d %% of it is reserved".formatted(site.load() / 100);
         if (wish.sites.contains(site)) {
             return (site.holds(key) ? "has it, and " : "") + reserved;
+        }
+        if (wish.pin
+                .filter(pin -> pin.isExclusive()
+                        && !pin.bindings().isEmpty()
+                        && pin.ownedBy(peer).isEmpty())
+                .isPresent()) {
+            return "does not have its current data";
         }
         String lack = site.placed.lack(wish.directive.needs());
         if (!lack.isEmpty()) {

@@ -127,6 +127,6 @@ final class InstanceReports {
     }
 
     private static String shown(String problem) {
-        return Texts.shown(problem, NodeState.MAX_TEXT);
+        return Texts.reason(problem, NodeState.MAX_REASON);
     }
 }

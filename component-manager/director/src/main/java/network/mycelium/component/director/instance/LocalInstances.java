@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
@@ -24,6 +26,8 @@ import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.rollout.Rollouts;
 import network.mycelium.component.director.rollout.Waves;
+import network.mycelium.component.director.state.Pin;
+import network.mycelium.component.director.state.StateView;
 
 /// Which instances this node has, and by which settings. One thread at a time.
 public final class LocalInstances {
@@ -54,7 +58,16 @@ public final class LocalInstances {
     private List<Object> seen = List.of();
     private volatile InstancePlacement placement = new InstancePlacement(List.of(), List.of());
 
+    private final Supplier<StateView> state;
+
+    /// For instances without data.
     public LocalInstances(Rollouts rollouts, InstantSource clock) {
+        this(rollouts, clock, () -> StateView.EMPTY);
+    }
+
+    /// @param state gives where the data of instances is now
+    public LocalInstances(Rollouts rollouts, InstantSource clock, Supplier<StateView> state) {
+        this.state = state;
         this.rollouts = rollouts;
         this.clock = clock;
     }
@@ -95,13 +108,15 @@ public final class LocalInstances {
     }
 
     /// Where all of them should run, by the last look. From any thread.
-    InstancePlacement placement() {
+    public InstancePlacement placement() {
         return placement;
     }
 
     /// Most of the time nothing changed.
     private void place(List<Directive> directives, Collection<LiveMember> living) {
         List<Object> now = new ArrayList<>(directives);
+        StateView data = state.get();
+        now.add(data);
         for (LiveMember one : living) {
             now.add(one.member());
             now.add(one.state());
@@ -109,7 +124,7 @@ public final class LocalInstances {
             now.add(one.maintained());
         }
         if (!now.equals(seen)) {
-            placement = new InstancePlacement(directives, living);
+            placement = new InstancePlacement(directives, living, data);
             seen = now;
         }
     }
@@ -126,10 +141,13 @@ public final class LocalInstances {
         String key = directive.key();
         List<String> placed = placement.of(key);
         boolean isMine = placed.contains(view.self());
+        Optional<Pin> pin = placement.pin(key);
+        boolean isExclusive = pin.filter(Pin::isExclusive).isPresent();
         if (directive.once() == Once.FENCED) {
             boolean has = fences.contains(key);
             LiveMember self = view.living().get(view.self());
             boolean mayStay = directive.count() > 0
+                    && !isExclusive
                     && placement.isFit(view.self(), key)
                     && placement.hasRoomBeside(view.self(), directive)
                     && (self == null || Placement.mayRun(directive, self));
@@ -149,11 +167,16 @@ public final class LocalInstances {
             add(directive, isMaintained ? had.settings() : settings, part);
         } else if (isMine) {
             // What is missing begins at once.
-            boolean isMove = placement.isServed(key);
-            if (!isMaintained && isSteady(key, isMove, view.nowMillis())) {
+            boolean isMove = pin.isEmpty() && placement.isServed(key);
+            // No other node can start what has its data here.
+            boolean isOwner = pin.flatMap(data -> data.ownedBy(view.self())).isPresent();
+            if ((!isMaintained || isOwner) && isSteady(key, isMove, view.nowMillis())) {
                 due.remove(key);
                 add(directive, settings, part);
             }
+        } else if (had != null && isExclusive) {
+            // No other node takes over from this one, so there is nothing to wait for.
+            due.remove(key);
         } else if (had != null) {
             boolean isInTheWay = !placement.hasRoomBeside(view.self(), directive);
             boolean isSpare = placement.isWellPlaced(key);

@@ -1,5 +1,6 @@
 package network.mycelium.component.director.instance;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
+import network.mycelium.component.director.member.LiveMember;
+import network.mycelium.component.director.state.Binding;
+import network.mycelium.component.director.state.Pin;
 
 /// One instance while places are sought for it. One thread at a time.
 final class Wish {
@@ -25,7 +29,13 @@ final class Wish {
     private final long hash;
     private final Comparator<Site> better;
 
-    Wish(Directive directive, List<Site> selected) {
+    /// Empty if it has no data that binds it to nodes.
+    final Optional<Pin> pin;
+    /// How many places a pinned instance gets, once [#keepWithData] has run.
+    private int limit;
+
+    Wish(Directive directive, List<Site> selected, Optional<Pin> pin) {
+        this.pin = pin;
         this.directive = directive;
         this.key = directive.key();
         this.selected = selected;
@@ -40,6 +50,9 @@ final class Wish {
     }
 
     int wanted() {
+        if (pin.isPresent()) {
+            return limit;
+        }
         return directive.count() == Directive.ALL ? selected.size() : Math.min(directive.count(), selected.size());
     }
 
@@ -58,9 +71,79 @@ final class Wish {
         return selected.stream().filter(site -> site.holds(key));
     }
 
+    /// Places a pinned instance where its data is, also on a node in maintenance or one that is no longer selected. A
+    /// replica whose node is missing gets no other.
+    void keepWithData(Map<String, Site> byPeer) {
+        if (pin.isEmpty()) {
+            return;
+        }
+        Pin data = pin.get();
+        for (Binding binding : data.bindings()) {
+            boolean hasOwner = take(byPeer.get(binding.owner()));
+            if (binding.isMoving() && (hasOwner || binding.standbys().contains(binding.target()))) {
+                take(byPeer.get(binding.target()));
+            }
+            for (String peer : data.replicated() ? binding.standbys() : List.<String>of()) {
+                Site standby = byPeer.get(peer);
+                if (sites.size() < directive.count()
+                        && selected.contains(standby)
+                        && standby.unfit(key).isEmpty()) {
+                    take(standby);
+                }
+            }
+        }
+        int bound = sites.size();
+        int free = data.replicated() && (bound > 0 || data.unbound() > 0)
+                ? Math.max(0, directive.count() - bound)
+                : data.unbound();
+        byPeer.values().stream()
+                .filter(site -> data.unbound() > 0 && site.member.isSelected(directive))
+                .filter(site -> site.isHealthy(key) || data.copies().containsKey(site.member.peer()))
+                .sorted(Comparator.<Site, Boolean>comparing(site -> !site.isHealthy(key))
+                        .thenComparing(
+                                site -> data.copies().getOrDefault(site.member.peer(), Instant.MIN),
+                                Comparator.reverseOrder())
+                        .thenComparing(site -> site.member.peer()))
+                .forEachOrdered(site -> {
+                    if (sites.size() < bound + free) {
+                        take(site);
+                    }
+                });
+        long others = selected.stream().filter(site -> !sites.contains(site)).count();
+        limit = (int) Math.min(bound + free, sites.size() + others);
+    }
+
+    /// @param site null if the node is not there
+    private boolean take(Site site) {
+        boolean fits = site != null
+                && !sites.contains(site)
+                && LiveMember.takesPart(site.member.member())
+                && site.placed.fits(directive.needs());
+        if (fits) {
+            begin(site);
+        }
+        return fits;
+    }
+
+    /// The best node for the data of a replica that must leave its owner.
+    Optional<Site> destination() {
+        Pin data = pin.orElseThrow();
+        Stream<Site> candidates = data.replicated() && sites.size() > 1
+                ? sites.stream().filter(selected::contains)
+                : selected.stream()
+                        .filter(site -> !sites.contains(site) && mayStandAt(site))
+                        .filter(site -> !site.member.state().offer().pressed())
+                        .filter(site -> site.placed.fits(directive.needs()));
+        return candidates
+                .filter(site -> data.ownedBy(site.member.peer()).isEmpty())
+                .filter(site -> site.unfit(key).isEmpty() && site.member.state().ledger() != 0)
+                .min(better);
+    }
+
     /// Who has it keeps it, as far as there is room.
     void keep() {
-        List<Site> left = new ArrayList<>(holders().toList());
+        List<Site> left =
+                new ArrayList<>(holders().filter(site -> !sites.contains(site)).toList());
         while (!left.isEmpty() && sites.size() < wanted()) {
             Site best = left.stream().min(better).orElseThrow();
             left.remove(best);
@@ -81,6 +164,9 @@ final class Wish {
                 .min(Comparator.<Site, Boolean>comparing(
                                 site -> !site.unfit(key).isEmpty())
                         .thenComparing(site -> !site.holds(key) && !site.taken.fits(directive.needs()))
+                        // An older version would not keep it with its data.
+                        .thenComparing(
+                                site -> pin.isPresent() && site.member.state().ledger() == 0)
                         .thenComparing(better));
         best.ifPresent(this::begin);
         return best.isPresent();
@@ -109,6 +195,7 @@ final class Wish {
     /// Whether it runs well where it should and nowhere else, and may move.
     boolean isSettled() {
         return directive.once() == Directive.Once.NO
+                && pin.isEmpty()
                 && directive.count() != Directive.ALL
                 && sites.size() == wanted()
                 && holders().count() == sites.size()

@@ -33,6 +33,7 @@ import org.osgi.framework.Version;
 /// @param leftOut how many components had no room in the report
 /// @param problem what of the report was not understood, or empty
 /// @param offer what it has for instances
+/// @param ledger the digest of the inventories that it has; 0 if its version has none
 public record NodeState(
         List<Running> running,
         Optional<Instant> maintenance,
@@ -42,7 +43,8 @@ public record NodeState(
         Map<String, String> status,
         int leftOut,
         String problem,
-        Offer offer) {
+        Offer offer,
+        long ledger) {
     public static final String ACTIVE = "ACTIVE";
     /// An instance is on its way.
     public static final String STARTING = "STARTING";
@@ -65,6 +67,9 @@ public record NodeState(
     public static final int MAX_REASON = 2000;
     /// Of all such reasons together, while each still gets [#MAX_TEXT].
     private static final int MAX_REASONS = 4000;
+    /// What a reason gets at least, so that a hundred failing instances still fit a report.
+    private static final int MIN_REASON = 60;
+
     private static final Set<String> LOADED = Set.of(ACTIVE, FAILED, "QUARANTINED");
     private static final Set<String> PLACED = Set.of(ACTIVE, STARTING, FAILED, UNFIT);
     private static final Set<String> ROLLOUT = Set.of(REJECTED, HALTED);
@@ -74,7 +79,7 @@ public record NodeState(
 
     private static NodeState unknown(String problem) {
         return new NodeState(
-                List.of(), Optional.empty(), Set.of(), Map.of(), Resources.NONE, Map.of(), 0, problem, Offer.NONE);
+                List.of(), Optional.empty(), Set.of(), Map.of(), Resources.NONE, Map.of(), 0, problem, Offer.NONE, 0);
     }
 
     public NodeState(
@@ -83,22 +88,28 @@ public record NodeState(
             Set<String> roles,
             Map<String, String> untaken,
             Resources resources) {
-        this(running, maintenance, roles, untaken, resources, Map.of(), 0, "", Offer.NONE);
+        this(running, maintenance, roles, untaken, resources, Map.of(), 0, "", Offer.NONE, 0);
     }
 
     /// The same with what other bundles tell.
     public NodeState with(Map<String, String> told) {
-        return new NodeState(running, maintenance, roles, untaken, resources, told, leftOut, problem, offer);
+        return new NodeState(running, maintenance, roles, untaken, resources, told, leftOut, problem, offer, ledger);
     }
 
     /// The same of a node that runs something else.
     public NodeState running(List<Running> other) {
-        return new NodeState(other, maintenance, roles, untaken, resources, status, leftOut, problem, offer);
+        return new NodeState(other, maintenance, roles, untaken, resources, status, leftOut, problem, offer, ledger);
     }
 
     /// The same with what it has for instances.
     public NodeState with(Offer offered) {
-        return new NodeState(running, maintenance, roles, untaken, resources, status, leftOut, problem, offered);
+        return new NodeState(
+                running, maintenance, roles, untaken, resources, status, leftOut, problem, offered, ledger);
+    }
+
+    /// The same with the digest of its inventories.
+    public NodeState withLedger(long digest) {
+        return new NodeState(running, maintenance, roles, untaken, resources, status, leftOut, problem, offer, digest);
     }
 
     /// Whether that is said of an instance that was placed on a node, not of a roll-out.
@@ -113,12 +124,16 @@ public record NodeState(
         maintenance.ifPresent(until -> out.varint(2, until.toEpochMilli()));
         roles.stream().limit(MAX_ROLES).forEach(role -> out.text(3, role));
         out.varint(4, resources.memoryMiB()).varint(5, resources.processors());
+        int roleReason = Math.clamp(MAX_REASON / Math.max(1, untaken.size()), MIN_REASON, MAX_REASON);
         untaken.entrySet().stream()
                 .limit(MAX_ROLES)
                 .forEach(e -> out.message(
-                        7, new ProtoWriter().text(1, e.getKey()).text(2, Texts.shown(e.getValue(), MAX_TEXT / 4))));
+                        7, new ProtoWriter().text(1, e.getKey()).text(2, Texts.reason(e.getValue(), roleReason))));
         if (!offer.isNone()) {
             out.message(10, offer.message());
+        }
+        if (ledger != 0) {
+            out.varint(11, ledger);
         }
         int statusRoom = MAX_STATUS_BYTES;
         for (var line : new TreeMap<>(status).entrySet()) {
@@ -137,9 +152,14 @@ public record NodeState(
                 .filter(one -> !isInstance(one) && !one.problem().isEmpty())
                 .count();
         int reasonLength = Math.clamp(MAX_REASONS / Math.max(1, reasons), MAX_TEXT, MAX_REASON);
+        long failing = running.stream()
+                .filter(one -> isInstance(one) && !one.problem().isEmpty())
+                .count();
+        int instanceReason = Math.clamp(MAX_REASONS / Math.max(1, failing), MIN_REASON, MAX_REASON);
         int told = 0;
         for (Running one : important) {
-            byte[] entry = entry(one, reasonLength).toBytes();
+            byte[] entry =
+                    entry(one, isInstance(one) ? instanceReason : reasonLength).toBytes();
             if (entry.length + 4 > room || told == MAX_RUNNING) {
                 left++;
                 continue;
@@ -170,11 +190,7 @@ public record NodeState(
                 .text(1, one.component())
                 .text(2, one.version())
                 .text(3, one.state())
-                .text(
-                        4,
-                        isInstance(one)
-                                ? Texts.shown(one.problem(), MAX_TEXT / 5)
-                                : Texts.reason(one.problem(), reasonLength));
+                .text(4, Texts.reason(one.problem(), reasonLength));
     }
 
     /// What a member said of itself; whatever of that is not understood is left out, and named in `problem`.
@@ -198,6 +214,7 @@ public record NodeState(
         private long leftOut;
         private String problem = "";
         private Offer offer = Offer.NONE;
+        private long ledger;
 
         public NodeState parse(ProtoReader in) {
             for (int field; (field = in.next()) != 0; ) {
@@ -216,7 +233,8 @@ public record NodeState(
                     Map.copyOf(status),
                     (int) within(leftOut, 1 << 20),
                     problem,
-                    offer);
+                    offer,
+                    ledger);
         }
 
         private void read(int field, ProtoReader in) {
@@ -231,6 +249,7 @@ public record NodeState(
                 case 8 -> status(in.message());
                 case 9 -> running(in.message(), true);
                 case 10 -> offer = Offer.parse(in.message());
+                case 11 -> ledger = in.varint();
                 default -> {}
             }
         }
@@ -256,7 +275,7 @@ public record NodeState(
         private void untaken(ProtoReader in) {
             String[] texts = texts(in, 2);
             if (RoleCodec.isName(texts[0]) && untaken.size() < MAX_ROLES) {
-                untaken.put(texts[0], Texts.shown(texts[1], MAX_TEXT));
+                untaken.put(texts[0], Texts.reason(texts[1], MAX_REASON));
             } else {
                 leaveOut("\"%s\" is no role, or one too many".formatted(Texts.shown(texts[0], 60)));
             }
@@ -282,8 +301,7 @@ public record NodeState(
                 throw new IllegalArgumentException("\"%s\" is no instance".formatted(texts[0]));
             }
             checkVersion(texts[1], isInstance && PLACED.contains(texts[2]) ? ACTIVE : texts[2]);
-            running.add(new Running(
-                    texts[0], texts[1], texts[2], Texts.reason(texts[3], isInstance ? MAX_TEXT : MAX_REASON)));
+            running.add(new Running(texts[0], texts[1], texts[2], Texts.reason(texts[3], MAX_REASON)));
         }
 
         private static void checkVersion(String version, String state) {

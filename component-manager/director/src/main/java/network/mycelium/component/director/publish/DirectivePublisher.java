@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.DirectedComponents;
@@ -18,6 +19,8 @@ import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.ObservedState;
 import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.rollout.Waves;
+import network.mycelium.component.director.state.Homes;
+import network.mycelium.component.director.state.StateView;
 import network.mycelium.component.director.statement.DesiredState;
 import network.mycelium.component.director.statement.DirectiveCodec;
 import network.mycelium.component.director.statement.Signing;
@@ -46,6 +49,7 @@ public final class DirectivePublisher {
     private final ObservedState observed;
     private final RepositoryIndex indexes;
     private final DirectedComponents components;
+    private final Supplier<StateView> state;
     private final BooleanSupplier closed;
 
     public DirectivePublisher(
@@ -54,7 +58,9 @@ public final class DirectivePublisher {
             ObservedState observed,
             RepositoryIndex indexes,
             DirectedComponents components,
+            Supplier<StateView> state,
             BooleanSupplier closed) {
+        this.state = state;
         this.statements = statements;
         this.desired = desired;
         this.observed = observed;
@@ -129,17 +135,35 @@ public final class DirectivePublisher {
     }
 
     /// Checked, and as it is signed.
-    private Directive ready(Directive directive, boolean force) throws RefusedException {
+    private Directive ready(Directive asked, boolean force) throws RefusedException {
+        Optional<Directive> before = desired.directives().given().stream()
+                .filter(one -> one.key().equals(asked.key()))
+                .findFirst();
+        Directive directive = Homes.carried(asked, before);
         try {
             DirectiveCodec.checkUnqualified(directive);
             List<String> against = force ? List.of() : objections(directive);
             if (!against.isEmpty()) {
                 throw new RefusedException(String.join("\n", against) + "\n--force directs it anyway.", null);
             }
-            return ordered(qualified(directive));
+            return ordered(qualified(withHomes(directive, before)));
         } catch (IllegalArgumentException e) {
             throw new RefusedException(e.getMessage(), e);
         }
+    }
+
+    private Directive withHomes(Directive directive, Optional<Directive> before) {
+        List<LiveMember> heard = observed.heard();
+        return Homes.assign(
+                directive,
+                before,
+                state.get(),
+                one -> explained(one, heard).placed(),
+                peer -> heard.stream().anyMatch(one -> one.peer().equals(peer) && one.runs(directive.key())));
+    }
+
+    private Explanation explained(Directive directive, List<LiveMember> heard) {
+        return Explanation.of(directive, desired.directives().ofInstances(), heard, state.get());
     }
 
     /// With the pid of each setting, checked where that can be.
@@ -184,7 +208,7 @@ public final class DirectivePublisher {
                     && given.stream().noneMatch(one -> one.key().equals(directive.key()))) {
                 all.add("There are %d instances, the most that a network has.".formatted(given.size()));
             } else if (all.isEmpty()) {
-                all.addAll(Explanation.of(directive, given, heard).objections());
+                all.addAll(explained(directive, heard).objections());
             }
         }
         return all;
@@ -201,8 +225,11 @@ public final class DirectivePublisher {
                 directive,
                 directive.instance().isEmpty()
                         ? Placement.among(directive, heard)
-                        : Explanation.of(directive, desired.directives().ofInstances(), heard)
-                                .placed());
+                        : explained(directive, heard).placed());
+        if (order.isEmpty() && !directive.state().homes().isEmpty()) {
+            // It waits for its data, and starts with the new settings.
+            return directive.at(directive.versions());
+        }
         if (order.isEmpty()) {
             throw new RefusedException("A roll-out begins with nodes that are there, and it selects none.", null);
         }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director.Ignored;
@@ -51,6 +52,11 @@ public final class DesiredState {
             return given.stream()
                     .filter(one -> !one.instance().isEmpty() && !nowhere.contains(one.component()))
                     .toList();
+        }
+
+        /// The same with each directive replaced.
+        public Directives map(UnaryOperator<Directive> change) {
+            return new Directives(given.stream().map(change).toList(), withdrawn, ignored);
         }
 
         private static boolean isInstance(String key) {

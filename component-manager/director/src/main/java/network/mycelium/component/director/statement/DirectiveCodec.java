@@ -37,6 +37,7 @@ public final class DirectiveCodec {
     private static final int NEEDS = 13;
     private static final int SPREAD = 14;
     private static final int PREFER = 15;
+    private static final int STATE = 16;
 
     private DirectiveCodec() {}
 
@@ -61,6 +62,7 @@ public final class DirectiveCodec {
         DirectedSettings.write(directive.settings(), out, SETTINGS);
         out.varint(ONCE, directive.once().ordinal());
         InstanceCodec.write(directive, out, NEEDS, SPREAD, PREFER);
+        StateCodec.write(directive, out, PREFER, STATE);
         return out.toBytes();
     }
 
@@ -179,6 +181,7 @@ public final class DirectiveCodec {
         DirectedSettings.checkBounds(directive.settings(), isInstance);
         directive.rollout().ifPresent(rollout -> DirectedSettings.checkBounds(rollout.before(), isInstance));
         InstanceCodec.check(directive);
+        StateCodec.check(directive);
         if (directive.once() != Once.NO && (directive.count() > 1 || directive.concernsAll())) {
             throw new IllegalArgumentException("What must run once runs on 1 node, or on none");
         }
@@ -232,6 +235,7 @@ public final class DirectiveCodec {
         Needs needs = Needs.NONE;
         Spread spread = Spread.NODES;
         List<Preference> prefer = new ArrayList<>();
+        Directive.State state = Directive.State.UNDECLARED;
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> versions = in.utf8();
@@ -247,7 +251,8 @@ public final class DirectiveCodec {
                 case ONCE -> once = in.varint();
                 case NEEDS -> needs = InstanceCodec.needs(in.message());
                 case SPREAD -> spread = InstanceCodec.spread(in.message());
-                case PREFER -> InstanceCodec.preference(in.message(), prefer);
+                case PREFER -> InstanceCodec.preference(in.bytes(), prefer);
+                case STATE -> state = StateCodec.read(in.message());
                 case WITHDRAWN -> withdrawn = in.varint() != 0;
                 default -> {}
             }
@@ -271,7 +276,8 @@ public final class DirectiveCodec {
                 key.instance(),
                 needs,
                 spread,
-                prefer);
+                prefer,
+                state);
         check(directive);
         return Optional.of(directive);
     }

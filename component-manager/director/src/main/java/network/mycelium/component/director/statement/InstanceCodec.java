@@ -19,9 +19,9 @@ public final class InstanceCodec {
     private static final int MAX_PROCESSORS = 1 << 20;
     private static final int MAX_DEVICES = 16;
     private static final int MAX_OF_DEVICE = 1024;
-    private static final int MAX_PREFERENCES = 64;
+    static final int MAX_PREFERENCES = 64;
     private static final int MAX_TEXT = 128;
-    private static final int MAX_WEIGHT = 100;
+    static final int MAX_WEIGHT = 100;
     private static final int MAX_AT_PLACE = 1_000_000;
     private static final Pattern DEVICE = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
 
@@ -195,8 +195,11 @@ public final class InstanceCodec {
         return new Spread(read.text, read.number);
     }
 
-    static void preference(ProtoReader in, List<Preference> into) {
-        Counted read = counted(in);
+    static void preference(byte[] message, List<Preference> into) {
+        if (StateCodec.isHome(message)) {
+            return;
+        }
+        Counted read = counted(new ProtoReader(message));
         into.add(new Preference(read.text, read.number));
         if (into.size() > MAX_PREFERENCES) {
             throw new IllegalArgumentException("An instance has at most %d preferences".formatted(MAX_PREFERENCES));

@@ -35,7 +35,9 @@ class NetworkCheckTest {
     }
 
     private static Finding network(List<NodeReport> nodes, Ignored... ignored) {
-        Director director = Fakes.of(Director.class, Map.of("nodes", a -> nodes, "ignored", a -> List.of(ignored)));
+        Director director = Fakes.of(
+                Director.class,
+                Map.of("directives", a -> List.of(), "nodes", a -> nodes, "ignored", a -> List.of(ignored)));
         var check = new NetworkCheck();
         check.director = director;
         check.host = Fakes.of(Host.class, Map.of("id", a -> ME));

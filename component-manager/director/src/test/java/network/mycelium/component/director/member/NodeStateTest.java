@@ -32,4 +32,19 @@ class NodeStateTest {
                         .contains("…")
                         .endsWith("caused by no disk"));
     }
+
+    @Test
+    void the_reason_of_an_instance_arrives_with_its_cause() {
+        String reason = "cannot be started: runc run failed: " + "unable to start, ".repeat(30) + "no such file";
+        var failed = new Running("containers/db", "0.0.0.ab", NodeState.FAILED, reason);
+        NodeState state = NodeState.UNKNOWN.running(List.of(failed));
+        assertThat(NodeState.parse(state.toBytes()).running()).containsExactly(failed);
+
+        List<Running> hundred = IntStream.range(0, 100)
+                .mapToObj(n -> new Running("containers/db" + n, "0.0.0.ab", NodeState.FAILED, reason))
+                .toList();
+        assertThat(NodeState.parse(state.running(hundred).toBytes()).running())
+                .hasSize(100)
+                .allMatch(one -> one.problem().endsWith("no such file"));
+    }
 }

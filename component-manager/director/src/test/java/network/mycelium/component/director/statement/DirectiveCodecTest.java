@@ -3,6 +3,7 @@ package network.mycelium.component.director.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,7 @@ import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Roles.Role;
 import network.mycelium.component.Roles.Rule;
 import network.mycelium.component.director.member.Members;
+import network.mycelium.component.state.StateBinding;
 import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
@@ -112,5 +114,21 @@ class DirectiveCodecTest {
         assertThat(Versions.parse("[1,2)").includes("2.0.0")).isFalse();
         assertThat(Versions.parse("").includes("0.0.1")).isTrue();
         assertThat(Versions.parse("").includes("x y z")).isFalse();
+    }
+
+    @Test
+    void homes_are_read_back_and_are_preferences_to_older_versions() {
+        Directive pinned = Members.directive("containers", "", 1, 1, null)
+                .of("db", Directive.Needs.NONE, Directive.Spread.NODES, List.of(new Directive.Preference("zone=a", 5)))
+                .with(new Directive.State(
+                        Directive.State.Kind.PER_REPLICA,
+                        List.of(new Directive.State.Home(0, Members.id(3), 2, StateBinding.Start.EMPTY))));
+        byte[] body = DirectiveCodec.body(pinned);
+        Directive read = DirectiveCodec.directive(
+                        new Statement("directive", pinned.key(), 1, Instant.EPOCH, Instant.MAX, body, List.of()))
+                .orElseThrow();
+        assertThat(read.state()).isEqualTo(pinned.state());
+        assertThat(read.prefer()).isEqualTo(pinned.prefer());
+        assertThat(new String(body, StandardCharsets.ISO_8859_1)).contains(Members.id(3));
     }
 }

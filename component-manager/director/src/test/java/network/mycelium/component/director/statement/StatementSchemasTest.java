@@ -84,7 +84,8 @@ class StatementSchemasTest {
                 // Of instances alone.
                 .where("Directive.needs", r -> null)
                 .where("Directive.spread", r -> null)
-                .where("Directive.prefer", r -> null);
+                .where("Directive.prefer", r -> null)
+                .where("Directive.state", r -> null);
         Comparisons.check(
                 DIRECTIVES.message("Directive"), messages, random, StatementSchemasTest::plain, DirectiveCodec::body);
     }

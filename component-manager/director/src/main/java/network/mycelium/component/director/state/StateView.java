@@ -1,0 +1,129 @@
+package network.mycelium.component.director.state;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Directive.State.Kind;
+import network.mycelium.component.state.InstanceStates.Role;
+import network.mycelium.component.state.StateCopy;
+
+/// All inventories merged: where the data of each instance is. Immutable.
+public final class StateView {
+    public static final StateView EMPTY = new StateView(List.of(), UnaryOperator.identity());
+
+    private final Map<String, Map<Integer, Binding>> bindings = new HashMap<>();
+    private final Map<String, Map<String, Instant>> copies = new HashMap<>();
+    private final Map<String, Inventory> inventories = new TreeMap<>();
+    private final UnaryOperator<String> newest;
+
+    /// @param newest gives the present peer id of a node that may have changed its key
+    StateView(Collection<Inventory> all, UnaryOperator<String> newest) {
+        this.newest = newest;
+        for (Inventory one : all) {
+            inventories.merge(newest.apply(one.peer()), one, (a, b) -> a.version() >= b.version() ? a : b);
+            one.bindings()
+                    .forEach(binding -> bindings.computeIfAbsent(binding.key(), key -> new TreeMap<>())
+                            .merge(binding.replica(), binding.renamed(newest), Binding::later));
+        }
+        inventories.forEach((peer, inventory) -> inventory
+                .allCopies()
+                .filter(copy -> copy.use() == StateCopy.Use.PRIMARY)
+                .forEach(copy -> copies.computeIfAbsent(copy.key(), key -> new TreeMap<>())
+                        .merge(peer, copy.modified(), (a, b) -> a.isAfter(b) ? a : b)));
+    }
+
+    /// The bindings that inventories record, ordered by replica.
+    List<Binding> recorded(String key) {
+        return List.copyOf(bindings.getOrDefault(key, Map.of()).values());
+    }
+
+    /// The bindings in effect, also of replicas that were scaled down, ordered by replica.
+    public List<Binding> bindings(Directive directive) {
+        Map<Integer, Binding> all = new TreeMap<>(bindings.getOrDefault(directive.key(), Map.of()));
+        directive
+                .state()
+                .homes()
+                .forEach(home -> all.merge(
+                        home.replica(), Binding.of(directive.key(), home).renamed(newest), Binding::later));
+        return List.copyOf(all.values());
+    }
+
+    /// Empty if the instance may run anywhere. One that runs on all nodes has no replica that could move.
+    public Optional<Pin> pin(Directive directive) {
+        Kind kind = directive.state().kind();
+        if (kind == Kind.NONE || directive.instance().isEmpty() || directive.concernsAll()) {
+            return Optional.empty();
+        }
+        List<Binding> all = bindings(directive);
+        Map<String, Instant> held = copies.getOrDefault(directive.key(), Map.of());
+        if (kind == Kind.UNDECLARED && all.isEmpty() && held.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean replicated =
+                kind == Kind.UNDECLARED ? all.stream().anyMatch(Binding::replicated) : kind == Kind.REPLICATED;
+        int replicas = replicated ? Math.min(1, directive.count()) : directive.count();
+        List<Binding> wanted =
+                all.stream().filter(one -> one.replica() < replicas).toList();
+        return Optional.of(new Pin(wanted, replicas - wanted.size(), replicated, held));
+    }
+
+    /// The directive as it is carried out. During a move two nodes have the instance, so the component fences it.
+    public Directive effective(Directive directive) {
+        if (directive.once() != Directive.Once.FENCED
+                || pin(directive).stream()
+                        .flatMap(pin -> pin.bindings().stream())
+                        .noneMatch(Binding::isMoving)) {
+            return directive;
+        }
+        return new Directive(
+                directive.component(),
+                directive.versions(),
+                directive.selector(),
+                directive.count(),
+                directive.priority(),
+                directive.rollout(),
+                directive.expires(),
+                directive.sequence(),
+                directive.issued(),
+                directive.signers(),
+                directive.settings(),
+                Directive.Once.NO,
+                directive.instance(),
+                directive.needs(),
+                directive.spread(),
+                directive.prefer(),
+                directive.state());
+    }
+
+    /// By the present peer ids of their nodes.
+    Map<String, Inventory> inventories() {
+        return Collections.unmodifiableMap(inventories);
+    }
+
+    /// The name that a node last gave, or its peer id.
+    public String name(String peer) {
+        Inventory inventory = inventories.get(peer);
+        return inventory == null || inventory.name().isEmpty() ? peer : inventory.name();
+    }
+
+    /// @param directive of the copy's instance, if there is one
+    Role role(String peer, StateCopy copy, Optional<Directive> directive) {
+        if (copy.use() != StateCopy.Use.PRIMARY) {
+            return copy.use() == StateCopy.Use.CACHE ? Role.CACHE : Role.RETAINED;
+        }
+        List<Binding> all = directive.map(this::bindings).orElseGet(() -> recorded(copy.key()));
+        if (all.isEmpty()
+                || directive.filter(Directive::concernsAll).isPresent()
+                || all.stream().anyMatch(one -> one.owner().equals(peer))) {
+            return Role.CURRENT;
+        }
+        return all.stream().anyMatch(one -> one.standbys().contains(peer)) ? Role.STANDBY : Role.STALE;
+    }
+}

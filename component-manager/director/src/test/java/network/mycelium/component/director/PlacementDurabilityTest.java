@@ -1,0 +1,132 @@
+package network.mycelium.component.director;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import network.mycelium.component.Directive.Once;
+import network.mycelium.component.director.StatefulNetwork.Node;
+import network.mycelium.component.director.StatefulWorkload.Kind;
+import network.mycelium.testing.DurabilityTable;
+import network.mycelium.testing.DurabilityTable.Departure;
+import network.mycelium.testing.DurabilityTable.Outcome;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/// The rows of the durability table whose state the director places.
+class PlacementDurabilityTest {
+    private static final int SEEDS = 3;
+
+    @TestFactory
+    Stream<DynamicTest> local_volume() {
+        return DurabilityTable.row("local volume", SEEDS, seed -> new Deployed(Kind.LOCAL_VOLUME, seed));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> network_volume() {
+        return DurabilityTable.row("network volume", SEEDS, seed -> new Deployed(Kind.NETWORK_VOLUME, seed));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> vm_disk() {
+        return DurabilityTable.row("VM disk", SEEDS, seed -> new Deployed(Kind.VM_DISK, seed));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> replicated_vm() {
+        return DurabilityTable.row("replicated VM", SEEDS, seed -> new Deployed(Kind.REPLICATED_VM, seed));
+    }
+
+    /// The client reaches both sides of a partition.
+    private static final class Deployed implements DurabilityTable.Cluster {
+        private final Kind kind;
+        private final StatefulNetwork network;
+        private final Map<String, Long> written = new HashMap<>();
+        private final Set<String> unsaved = new HashSet<>();
+        private Node left;
+
+        Deployed(Kind kind, long seed) {
+            this.kind = kind;
+            this.network = new StatefulNetwork(kind, seed, 4);
+            network.deploy(kind.places);
+        }
+
+        @Override
+        public boolean write(String value) {
+            written.put(value, network.now);
+            return network.serving().stream().anyMatch(node -> node.workload.write(value));
+        }
+
+        @Override
+        public void advance(int seconds) {
+            for (int i = 0; i < seconds; i++) {
+                network.seconds(1);
+                assertThat(network.serving()).as("writers").hasSizeLessThan(2);
+            }
+        }
+
+        @Override
+        public void leave(Departure departure) {
+            left = network.serving().getFirst();
+            Map<String, String> there = Map.of("node", "n" + left.number);
+            switch (departure) {
+                case REBALANCE -> network.direct(StatefulNetwork.instance("large", 1, 1, 750, there, Once.NO));
+                case PREEMPTION -> network.direct(StatefulNetwork.instance("large", 1, 9, 900, there, Once.NO));
+                case MAINTENANCE -> left.maintained = true;
+                case STOP, RELOAD -> {
+                    left.workload.stop();
+                    left.kill();
+                }
+                case DEATH, REVOKE -> left.kill();
+                case PARTITION -> left.side = 1;
+            }
+            left.revoked = departure == Departure.REVOKE;
+            if (departure == Departure.RELOAD) {
+                left.boot();
+            }
+            if (kind == Kind.NETWORK_VOLUME
+                    && Set.of(Departure.DEATH, Departure.REVOKE, Departure.PARTITION)
+                            .contains(departure)) {
+                written.forEach((value, at) -> {
+                    if (network.now - at <= StatefulWorkload.SAVE_MILLIS) {
+                        unsaved.add(value);
+                    }
+                });
+            }
+            advance(1);
+        }
+
+        @Override
+        public void recover(Departure departure) {
+            if (departure == Departure.MAINTENANCE) {
+                assertThat(left.workload.serving)
+                        .as("stays on the drained node")
+                        .isEqualTo(kind == Kind.LOCAL_VOLUME);
+            }
+            network.withdraw("containers/large");
+            left.maintained = false;
+            left.revoked = false;
+            left.side = 0;
+            if (!left.alive) {
+                left.boot();
+            }
+        }
+
+        @Override
+        public Outcome read() {
+            advance(30);
+            return network.serving().isEmpty()
+                    ? new DurabilityTable.Waiting(
+                            String.join("; ", network.witness().shortfall()))
+                    : new DurabilityTable.Served(Set.copyOf(network.serving().getFirst().workload.data));
+        }
+
+        @Override
+        public boolean mayLose(String value) {
+            return unsaved.contains(value);
+        }
+    }
+}
