@@ -112,7 +112,7 @@ public final class Inquiry<S, T> {
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             boolean told = cause.getMessage() != null && cause instanceof Exception;
-            return failed(source, Texts.cut(told ? cause.getMessage() : cause.toString()));
+            return failed(source, Texts.reason(told ? cause.getMessage() : cause.toString()));
         }
     }
 

@@ -6,6 +6,7 @@ import network.mycelium.node.command.Json;
 /// Bounds for what other bundles say.
 public final class Texts {
     private static final int MAX_TEXT = 1_000;
+    private static final int MAX_REASON = 4_000;
     private static final int MAX_VALUE = 16 << 10;
 
     private Texts() {}
@@ -13,6 +14,17 @@ public final class Texts {
     /// The beginning of a text, if it is long.
     public static String cut(String text) {
         return cut(text, MAX_TEXT);
+    }
+
+    /// Shortens a long reason in the middle, because its cause is at the end.
+    public static String reason(String text) {
+        return text.length() <= MAX_REASON
+                ? text
+                : "%s [%d characters omitted] %s"
+                        .formatted(
+                                text.substring(0, MAX_REASON / 2),
+                                text.length() - MAX_REASON,
+                                text.substring(text.length() - MAX_REASON / 2));
     }
 
     public static String cut(String text, int most) {

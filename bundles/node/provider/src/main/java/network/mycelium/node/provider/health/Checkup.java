@@ -53,19 +53,24 @@ public final class Checkup {
     }
 
     private static Finding bounded(Finding finding) {
-        return new Finding(
-                Texts.cut(finding.detail()),
-                finding.problems().stream()
-                        .limit(MAX_PROBLEMS)
-                        .map(one -> new Problem(Texts.cut(one.problem()), Texts.cut(one.remedy())))
-                        .toList());
+        List<Problem> problems = new ArrayList<>();
+        finding.problems().stream()
+                .limit(MAX_PROBLEMS)
+                .forEach(one -> problems.add(new Problem(Texts.reason(one.problem()), Texts.reason(one.remedy()))));
+        int more = finding.problems().size() - MAX_PROBLEMS;
+        if (more > 0) {
+            problems.add(new Problem(
+                    "%d more problems of this check are not shown".formatted(more),
+                    "fix those above, then run `node health` again"));
+        }
+        return new Finding(Texts.reason(finding.detail()), problems);
     }
 
     /// Made when they are first asked: a boot loads no class of theirs.
     private synchronized List<HealthCheck> own() {
         if (own == null) {
             own = List.of(
-                    new BundlesCheck(context),
+                    new BundlesCheck(context, System::nanoTime),
                     new HeapCheck(),
                     new HomeCheck(Path.of(context.getProperty("mycelium.home"))),
                     new SettingsCheck(settings));

@@ -10,16 +10,19 @@ public final class HeapCheck implements HealthCheck {
 
     private final LongSupplier used;
     private final long limit;
+    private final Runnable collect;
 
     public HeapCheck() {
         this(
                 () -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(),
-                Runtime.getRuntime().maxMemory());
+                Runtime.getRuntime().maxMemory(),
+                System::gc);
     }
 
-    HeapCheck(LongSupplier used, long limit) {
+    HeapCheck(LongSupplier used, long limit, Runnable collect) {
         this.used = used;
         this.limit = limit;
+        this.collect = collect;
     }
 
     @Override
@@ -30,6 +33,11 @@ public final class HeapCheck implements HealthCheck {
     @Override
     public Finding look() {
         long percent = 100 * used.getAsLong() / limit;
+        if (percent > MAX_PERCENT) {
+            // Garbage fills a healthy heap too; only what survives a collection counts.
+            collect.run();
+            percent = 100 * used.getAsLong() / limit;
+        }
         return new Finding(
                 percent + " % used",
                 percent <= MAX_PERCENT

@@ -2,11 +2,14 @@ package network.mycelium.node.provider.health;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.node.health.HealthCheck;
 
@@ -36,36 +39,52 @@ public final class HomeCheck implements HealthCheck {
     @Override
     public Finding look() throws IOException {
         List<Problem> problems = new ArrayList<>();
-        for (String folder : WRITTEN) {
-            Path path = home.resolve(folder);
-            if (Files.exists(path) && !isWritable(path)) {
-                problems.add(new Problem(
-                        path + " cannot be written",
-                        "give it back to the user that the node runs as (chown, chmod u+rwx), or mount it writable"));
-            }
-        }
         long free = Files.getFileStore(home).getUsableSpace();
-        if (free < least) {
+        boolean full = free < least;
+        if (full) {
             problems.add(new Problem(
                     "the disk of %s is nearly full: %d MiB are free".formatted(home, free >> 20),
-                    "free at least %d MiB, or lower quota.bytes of network.mycelium.repository.cache"
-                            .formatted(least >> 20)));
+                    "free at least %d MiB outside of state and data, or lower quota.bytes of".formatted(least >> 20)
+                            + " network.mycelium.repository.cache"));
         }
-        for (Path file : damaged()) {
+        for (String folder : WRITTEN) {
+            Path path = home.resolve(folder);
+            writeFailure(path)
+                    .ifPresent(why -> problems.add(new Problem(
+                            "%s cannot be written: %s".formatted(path, why),
+                            full
+                                    ? "free disk space first"
+                                    : "give it back to the user that the node runs as (chown, chmod u+rwx), or mount"
+                                            + " it writable")));
+        }
+        List<Path> damaged = damaged();
+        damaged.stream()
+                .limit(MAX_NAMED)
+                .forEach(file -> problems.add(new Problem(
+                        file + " is what was left of a damaged file; the node goes on without it",
+                        "restore the file from a backup if you need it, then move this one out of the home")));
+        if (damaged.size() > MAX_NAMED) {
             problems.add(new Problem(
-                    file + " is what was left of a damaged file; the node goes on without it",
-                    "restore the file from a backup if you need it, then remove this one"));
+                    "%d more damaged files are not shown".formatted(damaged.size() - MAX_NAMED),
+                    "list them with `find %s -name '*.damaged*'`".formatted(home)));
         }
         return new Finding((free >> 20) + " MiB free", problems);
     }
 
     /// By writing: the superuser may write whatever the permissions say, but not on a disk that is read-only.
-    private static boolean isWritable(Path folder) {
+    private static Optional<String> writeFailure(Path folder) {
         try {
-            Files.delete(Files.createTempFile(folder, ".health-", ".tmp"));
-            return true;
+            if (Files.exists(folder)) {
+                Files.delete(Files.createTempFile(folder, ".health-", ".tmp"));
+            }
+            return Optional.empty();
+        } catch (AccessDeniedException e) {
+            return Optional.of("Permission denied");
         } catch (IOException e) {
-            return false;
+            return Optional.of(
+                    e instanceof FileSystemException known && known.getReason() != null
+                            ? known.getReason()
+                            : e.toString());
         }
     }
 
@@ -77,7 +96,7 @@ public final class HomeCheck implements HealthCheck {
                         home.resolve(folder),
                         2,
                         (file, seen) -> file.getFileName().toString().contains(".damaged"))) {
-                    files.sorted().limit(MAX_NAMED).forEach(found::add);
+                    files.sorted().forEach(found::add);
                 } catch (UncheckedIOException e) {
                     // A file that went meanwhile is none that is damaged.
                     if (!(e.getCause() instanceof NoSuchFileException)) {

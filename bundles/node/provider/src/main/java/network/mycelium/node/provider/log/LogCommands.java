@@ -79,13 +79,14 @@ public final class LogCommands implements CommandGroup {
                         List.of(
                                 Command.of(
                                                 "log",
-                                                "[-f] [--follow] [--lines N] [--since TIME] [--level LEVEL] [--logger NAME]",
+                                                "[-f] [--follow] [--lines N] [--since TIME] [--until TIME] [--level LEVEL]"
+                                                        + " [--logger NAME]",
                                                 "The end of the log; -f shows also what comes, until Ctrl-C",
                                                 0,
                                                 1)
                                         .with(
                                                 List.of("--follow"),
-                                                List.of("--lines", "--since", "--level", "--logger")),
+                                                List.of("--lines", "--since", "--until", "--level", "--logger")),
                                 Command.of(
                                                 "log-level",
                                                 "[NAME [LEVEL]] [--minutes N] [--keep]",
@@ -128,9 +129,15 @@ public final class LogCommands implements CommandGroup {
         }
         Optional<Instant> since =
                 a.all("--since").stream().map(LogFilter::moment).reduce((first, last) -> last);
+        Optional<Instant> until = a.all("--until").stream()
+                .map(time -> LogFilter.moment("--until", time))
+                .reduce((first, last) -> last);
+        if (until.isPresent() && (a.has("--follow") || !a.words().isEmpty())) {
+            throw new UsageException("--until cannot be combined with --follow.");
+        }
         int most = Math.clamp(a.number("--lines", since.isPresent() ? MAX_ENTRIES : 20), 0, MAX_ENTRIES);
         String logger = a.option("--logger", "");
-        var filter = new LogFilter(LogLevel.parse("--level", a.option("--level", "trace")), logger, since);
+        var filter = new LogFilter(LogLevel.parse("--level", a.option("--level", "trace")), logger, since, until);
         try (var reader = new LogReader(folder, names.components(), filter)) {
             if (a.has("--follow") || !a.words().isEmpty()) {
                 check(logger);
@@ -141,8 +148,12 @@ public final class LogCommands implements CommandGroup {
             if (last.isEmpty()) {
                 check(logger);
             }
+            String cut = last.size() < MAX_ENTRIES
+                    ? ""
+                    : "At most %d entries are shown; for earlier ones add --until %s\n"
+                            .formatted(MAX_ENTRIES, last.getFirst().time());
             return new Shown(
-                    last.stream().map(LogEntry::text).collect(Collectors.joining("\n")),
+                    cut + last.stream().map(LogEntry::text).collect(Collectors.joining("\n")),
                     last.stream().map(LogEntry::data).toList());
         }
     }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.health.HealthCheck.Finding;
@@ -40,10 +42,20 @@ class HealthChecksTest {
         well(new HomeCheck(home, 0).look());
         assertThat(one(new HomeCheck(home, Long.MAX_VALUE).look()).problem()).contains("is nearly full");
         Files.createFile(home.resolve("data"));
-        assertThat(one(new HomeCheck(home, 0).look()).problem()).isEqualTo(home.resolve("data") + " cannot be written");
+        assertThat(one(new HomeCheck(home, 0).look()).problem())
+                .startsWith(home.resolve("data") + " cannot be written: ");
+        assertThat(new HomeCheck(home, Long.MAX_VALUE).look().problems())
+                .extracting(Problem::remedy)
+                .allMatch(remedy -> remedy.startsWith("free "));
         Files.delete(home.resolve("data"));
         Files.createFile(home.resolve("state/components.journal.damaged"));
         assertThat(one(new HomeCheck(home, 0).look()).problem()).contains("components.journal.damaged");
+
+        for (int i = 0; i < 12; i++) {
+            Files.createFile(home.resolve("state/%d.damaged".formatted(i)));
+        }
+        assertThat(new HomeCheck(home, 0).look().problems().getLast().problem())
+                .isEqualTo("3 more damaged files are not shown");
     }
 
     @Test
@@ -71,16 +83,21 @@ class HealthChecksTest {
     void a_bundle_that_does_not_run_is_a_problem() {
         Bundle[] bundles = {bundle(Bundle.ACTIVE), bundle(Bundle.STARTING)};
         var context = Fakes.of(BundleContext.class, Map.of("getBundles", a -> bundles));
-        well(new BundlesCheck(context).look());
+        var nanos = new AtomicLong();
+        var check = new BundlesCheck(context, nanos::get);
+        well(check.look());
+        nanos.set(Duration.ofSeconds(61).toNanos());
+        assertThat(one(check.look()).problem()).contains("has been starting for more than 60 seconds");
+        bundles[1] = bundle(Bundle.ACTIVE);
         bundles[0] = bundle(Bundle.RESOLVED);
-        assertThat(one(new BundlesCheck(context).look()).problem())
-                .isEqualTo("the bundle test.bundle 1.2.3 does not run");
+        assertThat(one(check.look()).problem()).isEqualTo("the bundle test.bundle 1.2.3 does not run");
     }
 
     @Test
     void a_full_heap_is_a_problem() {
-        well(new HeapCheck(() -> 95, 100).look());
-        assertThat(one(new HeapCheck(() -> 96, 100).look()).problem()).contains("nearly full: 96 %");
+        var used = new AtomicLong(99);
+        well(new HeapCheck(used::get, 100, () -> used.set(95)).look());
+        assertThat(one(new HeapCheck(() -> 96, 100, () -> {}).look()).problem()).contains("nearly full: 96 %");
     }
 
     @Test
@@ -100,6 +117,24 @@ class HealthChecksTest {
         assertThat(one(results.get(0).finding()).problem()).contains("HealthChecksTest", "no answer within 1 seconds");
         assertThat(one(results.get(1).finding()).problem()).endsWith("gives none: broken");
         assertThat(results.get(2).finding()).isEqualTo(new Finding("fine", List.of()));
+    }
+
+    @Test
+    void a_long_reason_keeps_its_cause_and_a_cut_list_says_so() throws Exception {
+        var problem = new Problem("it failed: " + "x".repeat(9_000) + ": No space left on device", "free some");
+        var checkup = new Checkup(Registry.with(null), null, Duration.ofSeconds(30));
+
+        List<Problem> shown = checkup.results(List.of(
+                        check("many", () -> new Finding("", Collections.nCopies(130, problem)))))
+                .getFirst()
+                .finding()
+                .problems();
+
+        assertThat(shown.getFirst().problem())
+                .startsWith("it failed")
+                .contains("characters omitted")
+                .endsWith("No space left on device");
+        assertThat(shown.getLast().problem()).isEqualTo("30 more problems of this check are not shown");
     }
 
     private static HealthCheck check(String name, java.util.concurrent.Callable<Finding> look) {

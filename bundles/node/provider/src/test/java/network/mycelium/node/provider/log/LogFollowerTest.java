@@ -119,6 +119,10 @@ class LogFollowerTest {
                         "2026-11-25T01:57:13Z SEVERE a.B [main]: number 0",
                         "2026-11-25T01:57:13Z SEVERE a.B [main]: number 1");
         var later = new LogFilter(LogLevel.TRACE, "a.B", Optional.of(java.time.Instant.parse("2026-11-25T01:57:14Z")));
+        var earlier = new LogFilter(LogLevel.TRACE, "", Optional.empty(), Optional.of(java.time.Instant.EPOCH));
+        try (var reader = new LogReader(temp, logger -> "", earlier)) {
+            assertThat(reader.last(10)).isEmpty();
+        }
         var other = new LogFilter(LogLevel.TRACE, "a.Bc", Optional.empty());
         for (LogFilter none : new LogFilter[] {later, other}) {
             try (var reader = new LogReader(temp, logger -> "", none)) {

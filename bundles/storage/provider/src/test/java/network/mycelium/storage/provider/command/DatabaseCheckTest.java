@@ -2,6 +2,7 @@ package network.mycelium.storage.provider.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +51,23 @@ class DatabaseCheckTest {
         Files.createDirectories(home.resolve("data"));
         Files.writeString(home.resolve("data/mycelium.mv.db"), "");
         well(look(fine, false));
-        assertThat(one(look(broken, false)).remedy()).contains("backup");
+    }
+
+    private String remedy(String cause, long free) throws IOException {
+        Files.createDirectories(home.resolve("data"));
+        Files.writeString(home.resolve("data/mycelium.mv.db"), "");
+        var check = new DatabaseCheck(home, false, () -> free);
+        check.database = Fakes.of(Database.class, Map.of("dialect", a -> "h2", "query", a -> {
+            throw new StorageException("The query failed", new IOException(cause));
+        }));
+        return one(check.look()).remedy();
+    }
+
+    @Test
+    void only_a_corrupt_file_on_a_disk_with_free_space_is_to_be_restored() throws Exception {
+        assertThat(remedy("No space left on device", 1L << 40)).startsWith("free disk space, and keep");
+        assertThat(remedy("File corrupted while reading record", 0)).startsWith("free disk space, and keep");
+        assertThat(remedy("Database may be already in use", 1L << 40)).doesNotContain("restore", "move");
+        assertThat(remedy("File corrupted while reading record", 1L << 40)).contains("keep a copy", "backup");
     }
 }
