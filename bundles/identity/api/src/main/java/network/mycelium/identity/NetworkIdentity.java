@@ -91,11 +91,18 @@ public interface NetworkIdentity {
     /// @param name what this node is called there
     Network join(String ticket, String name) throws IdentityException;
 
-    /// Forgets the network. Membership is not revoked by that.
+    /// Tells the connected members that this node leaves, and forgets the network. Its certificate is not revoked.
     void leave() throws IdentityException;
 
-    /// All members, revoked ones too.
+    /// All members, revoked ones too, but not those that have left or expired.
     List<Member> members();
+
+    /// As [#members], with those that have left or expired.
+    default List<MemberStatus> memberStatuses() {
+        return members().stream()
+                .map(m -> new MemberStatus(m, m.revoked() ? MemberStatus.State.REVOKED : MemberStatus.State.MEMBER))
+                .toList();
+    }
 
     Optional<Member> member(PeerId peer);
 

@@ -15,6 +15,9 @@ public interface Statements {
     /// Says something in this node's name. Where the charter asks for more signatures, it is a proposal until
     /// others [#approve] it. After a start it waits until this node has compared what it knows with another member.
     ///
+    /// To remove an object, publish an empty body with a life of one second. Such tombstones and expired statements
+    /// are compacted, and then use no quota.
+    ///
     /// @return what was signed; whether it holds already, [#find] tells
     /// @throws IdentityException DENIED if this node may not say that
     Statement publish(String kind, String key, byte[] body, Duration life) throws IdentityException;

@@ -18,6 +18,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberDecisions;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
@@ -30,9 +31,11 @@ import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.command.NetworkPlace;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
+import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.membership.CheckedWelcome;
 import network.mycelium.identity.provider.membership.JoinProtocol;
+import network.mycelium.identity.provider.membership.LeaveRecord;
 import network.mycelium.identity.provider.membership.NewNetwork;
 import network.mycelium.identity.provider.membership.ShownTicket;
 import network.mycelium.identity.provider.membership.Ticket;
@@ -71,6 +74,9 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     /// What others may ask of a member.
+    ///
+    /// @param farewell runs after all other services are unregistered, and before the admission is. Their users may
+    ///     need the connections to hand over their work
     record Services(
             Admission admission,
             Statements statements,
@@ -78,7 +84,9 @@ public final class IdentityProvider implements NetworkIdentity {
             Presence presence,
             Quorum quorum,
             MemberDecisions decisions,
-            SealedStatements sealed) {}
+            SealedStatements sealed,
+            MembershipMonitor monitor,
+            Runnable farewell) {}
 
     private final Path folder;
     private final Host host;
@@ -117,15 +125,20 @@ public final class IdentityProvider implements NetworkIdentity {
                 InstantSource.system(),
                 services -> {
                     List<ServiceRegistration<?>> all = new ArrayList<>();
-                    all.add(context.registerService(Admission.class, services.admission(), null));
+                    var admission = context.registerService(Admission.class, services.admission(), null);
                     all.add(context.registerService(Statements.class, services.statements(), null));
                     all.add(context.registerService(Charters.class, services.charters(), null));
                     all.add(context.registerService(Presence.class, services.presence(), null));
                     all.add(context.registerService(Quorum.class, services.quorum(), null));
                     all.add(context.registerService(MemberDecisions.class, services.decisions(), null));
                     all.add(context.registerService(SealedStatements.class, services.sealed(), null));
+                    all.add(context.registerService(MembershipMonitor.class, services.monitor(), null));
                     all.add(context.registerService(NetworkPlace.Taken.class, new NetworkPlace.Taken(), null));
-                    return () -> all.forEach(ServiceRegistration::unregister);
+                    return () -> {
+                        all.forEach(ServiceRegistration::unregister);
+                        services.farewell().run();
+                        admission.unregister();
+                    };
                 });
     }
 
@@ -179,6 +192,7 @@ public final class IdentityProvider implements NetworkIdentity {
 
     private void begin() throws IOException {
         membership = new Membership(folder, host, pubSub, envelopes, sealing, clock, () -> timing, () -> engine);
+        new LeaveRecord(folder).clear();
         membership.start();
         registered = registry.register(new Services(
                 membership.proof(),
@@ -187,7 +201,9 @@ public final class IdentityProvider implements NetworkIdentity {
                 membership.presence(),
                 membership.quorum(),
                 membership.decisions(),
-                membership.sealed()));
+                membership.sealed(),
+                membership.status(),
+                membership::farewell));
         LOG.log(
                 Level.INFO,
                 "a member of {0}, network {1}",
@@ -451,7 +467,16 @@ public final class IdentityProvider implements NetworkIdentity {
         if (!Files.exists(folder.resolve(Membership.GENESIS))) {
             membership();
         }
+        Optional<Network> former = network();
+        current().ifPresent(Membership::leave);
         end();
+        try {
+            if (former.isPresent()) {
+                new LeaveRecord(folder).write(former.get().name(), clock.instant());
+            }
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "this node has left its network, but cannot record that", e);
+        }
     }
 
     private void end() throws IdentityException {
@@ -472,7 +497,12 @@ public final class IdentityProvider implements NetworkIdentity {
 
     @Override
     public List<Member> members() {
-        return current().map(Membership::members).orElse(List.of());
+        return current().map(m -> m.roster().members()).orElse(List.of());
+    }
+
+    @Override
+    public List<MemberStatus> memberStatuses() {
+        return current().map(m -> m.roster().statuses()).orElse(List.of());
     }
 
     @Override

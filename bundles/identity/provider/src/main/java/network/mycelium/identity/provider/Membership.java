@@ -22,7 +22,6 @@ import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberDecisions;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity.Invitation;
-import network.mycelium.identity.Presence;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.QuorumEngine;
 import network.mycelium.identity.SealedStatements;
@@ -46,6 +45,7 @@ import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.membership.CertificateRenewal;
 import network.mycelium.identity.provider.membership.CertificateTerms;
 import network.mycelium.identity.provider.membership.Certificates;
+import network.mycelium.identity.provider.membership.CloneDetector;
 import network.mycelium.identity.provider.membership.DecidedMembers;
 import network.mycelium.identity.provider.membership.JoinProtocol;
 import network.mycelium.identity.provider.membership.KeyRotation;
@@ -82,6 +82,9 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
     /// Less than the other side's patience.
     private static final Duration UNTIL_COMPARED = Duration.ofSeconds(5);
 
+    /// How long members have to acknowledge that this node leaves. Those of format 2 never do.
+    private static final Duration UNTIL_LEFT = Duration.ofSeconds(3);
+
     private static final Duration MAX_TICKET_LIFE = Duration.ofDays(365);
 
     private final Network network;
@@ -104,11 +107,15 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
     private final StatementExchange exchange;
     private final MemberConnections connections;
     private final SwimPresence presence;
+    private final MemberRoster roster;
+    private final CloneDetector clones;
+    private final MembershipStatus status;
     private final ContentKeys contentKeys;
     private final SealedDocuments sealed;
     private final Topic topic;
     private final Thread ticking;
     private final List<AutoCloseable> offers = new ArrayList<>();
+    private volatile boolean leaving;
     private volatile boolean closed;
 
     /// @param folder where all of it is kept, with the genesis document in it
@@ -133,11 +140,15 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         var heads = new AuditHeads(audit, envelopes, folder.resolve("audit-heads"));
         this.documents = new NetworkDocuments(genesis, folder, signer, clock, this::clocks);
         this.presence = new SwimPresence(host, this::keys, envelopes, heads, folder, clock, timing);
+        this.roster = new MemberRoster(documents, presence, envelopes.self());
         var own = new OwnDocuments(folder.resolve("own"), clock.millis());
         var memory = new SignerFile(folder.resolve("signer"));
         // What this node said is on its disk, even if a full one had no room for it among the others.
         own.items().forEach(item -> documents.take(item, Sender.DISK));
-        this.statements = new NetworkStatements(documents, own, signer, memory, clock, audit, engines);
+        this.statements = new NetworkStatements(documents, own, signer, memory, clock, audit, engines, roster);
+        if (roster.isDeserted()) {
+            statements.compared();
+        }
         this.certificates = new Certificates(documents, statements, memory);
         this.signing = new CharterSigning(documents, statements, own, signer, memory, clock);
         this.charters = new NetworkCharters(documents, signing, certificates, clock, audit);
@@ -150,10 +161,12 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         this.decisions = new DecidedMembers(documents, statements, certificates);
         this.quorum = new QuorumDocuments(documents, statements);
         this.renewal = new CertificateRenewal(documents, certificates, presence, audit, envelopes.self(), clock);
-        this.connections = new MemberConnections(host, this::others, presence, issuer(folder.resolve(ISSUER)));
+        this.connections = new MemberConnections(host, roster::others, presence, issuer(folder.resolve(ISSUER)));
         this.contentKeys = new ContentKeys(
-                network.id(), host, sealing, statements, this::member, this::living, folder.resolve("sealed-keys"));
-        this.sealed = new SealedDocuments(statements, contentKeys, this::members, envelopes.self());
+                network.id(), host, sealing, statements, this::member, roster::alive, folder.resolve("sealed-keys"));
+        this.sealed = new SealedDocuments(statements, contentKeys, this::certified, envelopes.self());
+        this.clones = new CloneDetector(host, envelopes);
+        this.status = new MembershipStatus(roster, statements, proof, exchange, clones, System.nanoTime());
         this.topic = pubSub.join("/mycelium/%s/statements".formatted(network.id()));
         this.ticking = Thread.ofVirtual().name("network").unstarted(this::tick);
     }
@@ -212,6 +225,9 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         offers.add(host.handle(StatementExchange.PROTOCOL, exchange));
         offers.add(host.handle(AuditCheck.PROTOCOL, check));
         offers.add(host.handle(ContentKeys.PROTOCOL, contentKeys));
+        offers.add(host.handle(CloneDetector.PROTOCOL, clones));
+        offers.add(host.listen(clones));
+        offers.add(clones);
         offers.add(sealed);
         offers.add(host.handle(SwimStreams.PROTOCOL, presence.streams()));
         offers.add(host.listen(exchange));
@@ -229,6 +245,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         presence.start();
         connections.start();
         renewal.start();
+        clones.start();
         sealed.start();
         ticking.start();
     }
@@ -239,6 +256,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
             if (!closed) {
                 try {
                     documents.tick(TICK);
+                    roster.prune();
                 } catch (IOException | RuntimeException e) {
                     LOG.log(Level.WARNING, "what is kept of the network could not be brought up to date", e);
                 }
@@ -256,24 +274,20 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
                 .forEach(host::disconnect);
         try {
             certificates.rememberReplaced();
+            statements.compactTogether();
         } catch (IdentityException e) {
             LOG.log(Level.WARNING, e.getMessage(), e);
         }
     }
 
-    private List<Member> others() {
-        return members().stream()
-                .filter(member -> !member.revoked() && !member.peer().equals(envelopes.self()))
-                .toList();
-    }
-
-    private List<PeerId> living() {
-        return presence.present().stream().map(Presence.Present::peer).toList();
+    /// Includes the members that have left.
+    private List<Member> certified() {
+        return documents.view(MemberView::all);
     }
 
     /// Of those who belong to the network now.
     private List<PeerId> keys() {
-        return members().stream()
+        return certified().stream()
                 .filter(member -> !member.revoked())
                 .map(Member::peer)
                 .toList();
@@ -327,8 +341,30 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         return check;
     }
 
-    List<Member> members() {
-        return documents.view(MemberView::all);
+    MemberRoster roster() {
+        return roster;
+    }
+
+    MembershipStatus status() {
+        return status;
+    }
+
+    /// Has [#farewell] report that this node leaves.
+    void leave() {
+        leaving = true;
+    }
+
+    /// If this node leaves, reports that, and waits until the members have acknowledged it by disconnecting.
+    void farewell() {
+        if (!leaving) {
+            return;
+        }
+        connections.close();
+        presence.leave();
+        long until = System.nanoTime() + UNTIL_LEFT.toNanos();
+        while (!host.connections().isEmpty() && System.nanoTime() - until < 0) {
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
     }
 
     Optional<Member> member(PeerId peer) {
@@ -415,14 +451,19 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         }
         // No use is lost while this node may not speak.
         statements.awaitCompared(UNTIL_COMPARED);
-        // Operators gave this key the place of one that was lost, or the node missed the answer and asks again: it is
-        // who it was, and takes no use.
+        // The node left, missed the answer, or has the place of a lost key. It takes a use only if its terms change.
         boolean again = documents.view(view -> view.isMember(peer));
         if (!again) {
             tickets.checkUses(ticket);
             certificates.checkAdmissible(peer, name);
             tickets.use(ticket, documents.genesis().hash(), clock.instant());
             certificates.admit(peer, name, ticket.terms());
+        } else {
+            var changed = certificates.changedBy(peer, name, ticket.terms(), presence.hasLeft(peer));
+            if (changed.isPresent()) {
+                tickets.use(ticket, documents.genesis().hash(), clock.instant());
+                certificates.replace(peer, changed.get());
+            }
         }
         audit.append(
                 clock.instant(),

@@ -17,6 +17,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
+import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.NodeKeys;
@@ -49,6 +50,7 @@ final class TestNode implements AutoCloseable {
     volatile Quorum quorum;
     volatile MemberDecisions decisions;
     volatile SealedStatements sealed;
+    volatile MembershipMonitor monitor;
 
     TestNode(Path folder) throws IOException {
         this(folder, Duration.ZERO);
@@ -96,7 +98,9 @@ final class TestNode implements AutoCloseable {
                     quorum = services.quorum();
                     decisions = services.decisions();
                     sealed = services.sealed();
+                    monitor = services.monitor();
                     return () -> {
+                        services.farewell().run();
                         swarm.admissions().remove(services.admission());
                         statements = null;
                     };

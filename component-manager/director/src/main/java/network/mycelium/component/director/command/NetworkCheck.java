@@ -47,7 +47,11 @@ public final class NetworkCheck implements HealthCheck {
                 .filter(node -> !node.alive() && node.maintenance().isEmpty())
                 .toList();
         int heard = (int) nodes.stream().filter(NodeReport::alive).count();
-        if (!silent.isEmpty()) {
+        Host self = host;
+        String peer = self == null ? "" : self.id().toString();
+        // The others are not silent if they refuse this node; the check `membership` reports that.
+        boolean member = self == null || nodes.stream().anyMatch(node -> node.peer().equals(peer));
+        if (member && !silent.isEmpty()) {
             problems.add(
                     new Problem(
                             "%d of %d members are heard; silent: %s"
@@ -61,8 +65,6 @@ public final class NetworkCheck implements HealthCheck {
                                                             .toList())),
                             "see that they run and can be reached (`p2p peers`, `p2p connect`); one that is gone for good: `network revoke`"));
         }
-        Host self = host;
-        String peer = self == null ? "" : self.id().toString();
         nodes.stream().filter(node -> node.peer().equals(peer)).forEach(node -> here(node, problems));
         there.directives().forEach(directive -> unplaced(there, directive, problems));
         there.ignored().stream()

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.core.document.Charter;
+import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
+import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.core.store.Holding;
@@ -251,6 +253,15 @@ public final class NextCharter {
                 .toList();
     }
 
+    /// The compactions for all signers that would fall. They always stand, or what they voided could be replayed.
+    public List<Held> compactions() {
+        return falling().stream()
+                .filter(held -> Scope.of(held.statement().register())
+                        .filter(scope -> scope.signer().isEmpty())
+                        .isPresent())
+                .toList();
+    }
+
     /// Lists statements by one more root, whoever signed them. Where the places for roots are used up, all lists become
     /// one.
     ///
@@ -279,10 +290,12 @@ public final class NextCharter {
     }
 
     /// Closes the past: one list of all that holds takes the place of all lists, and nothing else that was said before
-    /// counts any more.
+    /// counts any more. That makes tombstones needless.
     public NextCharter close() {
         Set<Hash> all = new HashSet<>();
-        store.holding().all().forEach(held -> all.add(held.document().hash()));
+        store.holding().all().stream()
+                .filter(held -> !Tombstones.isTombstone(held.statement()))
+                .forEach(held -> all.add(held.document().hash()));
         RootList list = RootList.of(all);
         return roots(List.of(list.root()), List.of(list), draft.version());
     }

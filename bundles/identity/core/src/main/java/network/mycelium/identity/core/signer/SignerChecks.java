@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.core.document.Amendment;
 import network.mycelium.identity.core.document.Charter;
+import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
@@ -15,6 +16,7 @@ import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.store.Alarm;
+import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.core.store.Holding;
@@ -101,10 +103,19 @@ public final class SignerChecks {
     }
 
     /// The sequence of the next statement about a register: one above what holds, or 1 where that is of an earlier
-    /// charter or, for a member, generation. Proposals are not looked at.
+    /// charter or, for a member, generation. Proposals are not looked at. It is above all that was compacted.
     ///
     /// @param generation of a member or renewal, else 0
     public long sequence(Register register, int generation) {
+        return Math.max(successor(register, generation), compactor().floor(register.kind()) + 1);
+    }
+
+    /// The questions asked here do not depend on the time.
+    private Compactor compactor() {
+        return store.compactor(self, 0);
+    }
+
+    private long successor(Register register, int generation) {
         Holding holding = store.holding();
         return holding.holds(register)
                 .map(Held::statement)
@@ -139,12 +150,12 @@ public final class SignerChecks {
                 .holds(statement.register())
                 .filter(held -> held.document().hash().equals(said.hash()))
                 .isPresent();
-        if (!holds && statement.sequence() != sequence) {
+        long least = successor(statement.register(), generation(statement));
+        long most = Math.max(sequence, compactor().highestFloor(statement.kind()) + 1);
+        if (!holds && (statement.sequence() < least || statement.sequence() > most)) {
             why.add("its sequence is %d, and the next one is %d".formatted(statement.sequence(), sequence));
         }
-        if (!store.hasPlace(self, statement.register())) {
-            why.add("this key has used up its places for statements of this kind: list what stands by a charter");
-        }
+        why.addAll(quota(said));
         statement
                 .member()
                 .ifPresent(member -> why.addAll(certificate(statement.register().key(), member)));
@@ -152,6 +163,24 @@ public final class SignerChecks {
             why.add("nothing is renewed by itself while there is a fork, or two keys for one member");
         }
         return why;
+    }
+
+    private List<String> quota(Document<Statement> said) {
+        Register register = said.content().register();
+        if (register.kind().equals(Compaction.KIND)) {
+            return List.of("nodes sign compactions by themselves; `network compact` starts one");
+        }
+        if (compactor().voids(said)) {
+            return List.of("a compaction has overtaken it: run the command that proposed it again");
+        }
+        String remedy = said.content().member().isPresent() || said.content().renewal().isPresent()
+                ? "`network charter close` frees it"
+                : "remove what is no longer needed, and run `network compact` on each operator's node";
+        return store
+                .shortage(self, register, said.bytes().length)
+                .map(limit -> "quota reached, %s (`network quota`); %s".formatted(limit, remedy))
+                .stream()
+                .toList();
     }
 
     /// An operator's signature counts from the charter on that names it. A validator's is another matter.

@@ -1,6 +1,7 @@
 package network.mycelium.identity.core.store;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -23,6 +24,9 @@ public sealed interface Alarm {
     /// The chain is nearly as long as it may be.
     record LongChain(int charters) implements Alarm {}
 
-    /// An operator has used nine tenths of a quota.
-    record Quota(Key operator, String kind, int used, int of) implements Alarm {}
+    /// Nine tenths of a quota are used.
+    ///
+    /// @param operator empty for the quota of the kinds that take several signatures
+    /// @param unit what is counted
+    record Quota(Optional<Key> operator, String unit, long used, long of) implements Alarm {}
 }

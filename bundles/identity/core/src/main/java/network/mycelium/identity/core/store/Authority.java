@@ -5,10 +5,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.core.document.Charter;
+import network.mycelium.identity.core.document.Compaction;
+import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Operator;
+import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Statement;
@@ -20,6 +24,7 @@ final class Authority {
     private final Charter charter;
     private final Hash[] path;
     private final Map<Key, Integer> operatorsSince = new HashMap<>();
+    private final Map<String, Key> operatorsByPeer = new HashMap<>();
     private final Set<Key> validators;
     private final Map<String, Rule> rules = new HashMap<>();
     private final Map<Hash, Set<Hash>> rootsOf = new HashMap<>();
@@ -31,6 +36,7 @@ final class Authority {
         this.path = path.stream().map(Document::hash).toArray(Hash[]::new);
         for (Operator operator : charter.operators()) {
             operatorsSince.put(operator.key(), operator.since());
+            operatorsByPeer.put(operator.key().peer(), operator.key());
         }
         this.validators = new HashSet<>(charter.validators());
         for (Rule rule : charter.rules()) {
@@ -68,11 +74,23 @@ final class Authority {
     /// An operator now, without a break since the charter that the statement names.
     boolean isOperator(Key key, Statement statement) {
         Integer since = operatorsSince.get(key);
-        return since != null && since <= statement.charter();
+        return since != null && since <= statement.charter() && maySign(key, statement);
+    }
+
+    /// An operator's own compaction takes nobody else's signature.
+    private boolean maySign(Key key, Statement statement) {
+        return Scope.of(statement.register())
+                .flatMap(Scope::signer)
+                .map(peer -> key.equals(operatorsByPeer.get(peer)))
+                .orElse(true);
+    }
+
+    Optional<Key> operator(String peer) {
+        return Optional.ofNullable(operatorsByPeer.get(peer));
     }
 
     boolean isValidator(Key key, Statement statement) {
-        return statement.charter() >= charter.validatorsSince() && validators.contains(key);
+        return statement.charter() >= charter.validatorsSince() && validators.contains(key) && maySign(key, statement);
     }
 
     Set<Hash> roots(Hash statement) {
@@ -84,28 +102,43 @@ final class Authority {
         return rule != null ? rule : rules.get(Rule.OTHERS);
     }
 
-    /// Whether one operator alone decides a kind, so that a quota bounds him.
-    boolean isOnePersons(String kind) {
-        return rule(kind).operators() == 1;
+    /// A compaction for all signers takes enough of them to include a signer of every statement in effect.
+    Rule rule(Register register) {
+        Scope scope = Scope.of(register).orElse(null);
+        if (scope == null) {
+            return rule(register.kind());
+        }
+        int operators = scope.signer().isPresent() ? 1 : rule(scope.kind()).operators();
+        boolean several = scope.signer().isEmpty() && operators > 0;
+        return new Rule(
+                Compaction.KIND, several ? Math.max(operators, operatorsSince.size() - operators + 1) : operators, false);
     }
 
-    int needed(String kind) {
-        Rule rule = rule(kind);
+    /// Whether one operator alone decides a register, so that it counts to that operator's quota.
+    boolean isOnePersons(Register register) {
+        return rule(register).operators() == 1;
+    }
+
+    int needed(Register register) {
+        Rule rule = rule(register);
         return rule.quorum() ? Charter.quorum(validators.size()) : rule.operators();
     }
 
     /// How many signatures count where the rule of the kind asks for them.
     int counting(Entry entry) {
-        return rule(entry.register().kind()).quorum() ? entry.validators.size() : entry.operators.size();
+        return rule(entry.register()).quorum() ? entry.validators.size() : entry.operators.size();
     }
 
     /// Works out anew what supports a statement.
-    void support(Entry entry) {
+    void support(Entry entry, Compactions compactions) {
         Statement statement = entry.statement();
         Set<Key> operators = new HashSet<>();
         Set<Key> signedValidators = new HashSet<>();
         if (speaks(statement)) {
             for (Key key : entry.signatures.keySet()) {
+                if (compactions.voids(key, entry.document)) {
+                    continue;
+                }
                 if (isOperator(key, statement)) {
                     operators.add(key);
                 }

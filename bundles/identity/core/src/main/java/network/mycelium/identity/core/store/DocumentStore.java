@@ -237,9 +237,23 @@ public final class DocumentStore {
         return kept.statements.find(document).isPresent();
     }
 
-    /// Whether an operator may say one more thing about a register without going over its quota.
-    public boolean hasPlace(Key operator, Register register) {
-        return kept.statements.hasPlace(operator, register);
+    /// The quota that a signer would exceed with a statement of this size, as text.
+    public Optional<String> shortage(Key signer, Register register, int bytes) {
+        return kept.statements.shortage(signer, register, bytes);
+    }
+
+    /// Whether a statement about this register would exceed the smaller quota of nodes of format 2.
+    public boolean exceedsFormerLimit(Key signer, Register register) {
+        return kept.statements.exceedsFormerLimit(signer, register);
+    }
+
+    public List<Usage> usage() {
+        return kept.statements.usage();
+    }
+
+    /// @param now see [Holding#now]
+    public Compactor compactor(Key signer, long now) {
+        return new Compactor(kept, signer, now);
     }
 
     /// The highest generation of a member of which a certificate is kept, or 0.

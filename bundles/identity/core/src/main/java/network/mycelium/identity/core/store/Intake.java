@@ -146,11 +146,12 @@ final class Intake {
         }
         Set<Key> wanted = authority.counting(
                 statement, signed.signatures().stream().map(Signature::key).toList());
+        wanted.removeIf(key -> kept.statements.voids(key, document));
         known.ifPresent(entry -> wanted.removeAll(entry.signatures.keySet()));
         if (wanted.isEmpty() && (!rooted || known.isPresent())) {
             return known.isEmpty() && !authority.missingLists().isEmpty()
                     ? new Outcome.NeedsList(authority.missingLists().getFirst())
-                    : new Outcome.Nothing("it is known, or nobody who signed it may say it");
+                    : new Outcome.Nothing("it is known or compacted, or nobody who signed it may say it");
         }
         if (kept.statements.isOutranked(document, wanted)) {
             return new Outcome.Nothing("it is outranked");
@@ -171,7 +172,7 @@ final class Intake {
 
     /// What is said once ends within 30 days, and is not taken again after it was forgotten.
     private Optional<Outcome> once(Statement statement, long now) {
-        if (!kept.statements.authority().rule(statement.kind()).once()) {
+        if (!kept.statements.authority().rule(statement.register()).once()) {
             return Optional.empty();
         }
         long expires = statement.expires();

@@ -112,7 +112,7 @@ final class Kept {
     void forget(long now) {
         List<Entry> over = statements.all().stream()
                 .filter(entry ->
-                        statements.authority().rule(entry.register().kind()).once())
+                        statements.authority().rule(entry.register()).once())
                 .filter(entry ->
                         entry.statement().expires() != 0 && entry.statement().expires() < now - Limits.CLOCK_TOLERANCE)
                 .toList();

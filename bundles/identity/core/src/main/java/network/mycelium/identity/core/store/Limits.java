@@ -18,10 +18,18 @@ public final class Limits {
     public static final int PROPOSAL_BYTES = 256 << 10;
     /// Registers of kind `member` of each operator; as many of kind `renewal`.
     public static final int MEMBERS = 10_000;
-    /// Registers of all other kinds together that take one signature, of each operator.
-    public static final int OTHERS = 256;
-    /// Registers of kinds that take more than one signature.
-    public static final int SHARED_REGISTERS = 2_048;
+    /// Registers of all other kinds together: of each operator where one signature decides, else of all signers.
+    public static final int OTHERS = 8_192;
+    /// Bytes of one quota. A register counts with its largest statement.
+    public static final long QUOTA_BYTES = 32L << 20;
+    /// Registers of one kind that a signer's node accepts, so that a compaction can list them all.
+    public static final int OF_KIND = 4_000;
+    /// Registers of kind `compaction`, of each operator and of all signers.
+    public static final int COMPACTIONS = 256;
+    /// What nodes of format 2 have in place of [#OTHERS], for each operator.
+    public static final int FORMER_OTHERS = 256;
+    /// What nodes of format 2 have in place of [#OTHERS], for the kinds that take several signatures.
+    public static final int FORMER_SHARED = 2_048;
     /// Statements of one register, for each who supports any.
     public static final int OF_REGISTER = 8;
     /// Rotations that are followed in one generation.

@@ -47,9 +47,7 @@ record LiveHolding(Kept kept) implements Holding {
 
     @Override
     public List<Held> all(String kind) {
-        return all().stream()
-                .filter(held -> held.statement().kind().equals(kind))
-                .toList();
+        return judges() ? kept.statements.holders(kind).stream().map(Entry::held).toList() : List.of();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
@@ -41,10 +42,11 @@ final class Offers {
         charters.others()
                 .forEach(e -> all.put(digest(e.hash(), e.signatures.keySet()), new Item.OfCharter(e.signed())));
         lists.all().forEach((root, list) -> all.put(digest(root, List.of()), new Item.OfRoot(list)));
-        // Certificates before all that is about them.
+        // Compactions before what they void or make room for; certificates before all that is about them.
         statements.all().stream()
                 .filter(Entry::isSupported)
-                .sorted(Comparator.comparing((Entry e) -> !e.register().kind().equals(Member.KIND))
+                .sorted(Comparator.comparing((Entry e) -> !e.register().kind().equals(Compaction.KIND))
+                        .thenComparing(e -> !e.register().kind().equals(Member.KIND))
                         .thenComparing(e -> e.document.hash()))
                 .forEach(e ->
                         all.put(digest(e.document.hash(), e.signatures.keySet()), new Item.OfStatement(e.signed())));

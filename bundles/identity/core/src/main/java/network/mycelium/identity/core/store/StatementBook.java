@@ -9,9 +9,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import network.mycelium.identity.core.document.Compaction;
+import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
@@ -25,7 +28,7 @@ final class StatementBook {
     private static final class Shelf {
         final Hash hash;
         final List<Entry> entries = new ArrayList<>(1);
-        Set<Quotas.Owner> owners = Set.of();
+        Map<Quotas.Owner, Integer> owners = Map.of();
         Entry holder;
 
         Shelf(Register register) {
@@ -38,25 +41,78 @@ final class StatementBook {
     }
 
     private final Map<Hash, Entry> entries = new HashMap<>();
-    private final Map<Register, Shelf> shelves = new TreeMap<>();
+    private final NavigableMap<Register, Shelf> shelves = new TreeMap<>();
     private final Quotas quotas = new Quotas();
     private final Proposals proposals;
     private final Authority authority;
+    private final Compactions compactions;
     private Set<Register> changed = new HashSet<>();
 
     /// @param before what was kept under another path
     StatementBook(Authority authority, Collection<Entry> before) {
         this.authority = authority;
+        this.compactions = new Compactions(authority);
         this.proposals = new Proposals(this::holder);
         for (Entry entry : before) {
             Entry copy = entry.copy();
             entries.put(copy.document.hash(), copy);
             shelf(copy.register()).entries.add(copy);
-            authority.support(copy);
         }
-        // What counts of each quota first, then what holds; so that the order does not matter.
-        shelves.forEach(this::assign);
-        work(List.copyOf(shelves.keySet()));
+        // Compactions first, because they decide which other signatures count.
+        List<Register> first = registers(Compaction.KIND);
+        load(first);
+        first.forEach(this::apply);
+        load(List.copyOf(shelves.keySet()));
+    }
+
+    /// What counts of each quota first, then what holds; so that the order does not matter.
+    private void load(List<Register> registers) {
+        registers.forEach(register -> of(register).forEach(entry -> authority.support(entry, compactions)));
+        registers.forEach(register -> assign(register, shelves.get(register)));
+        work(registers);
+    }
+
+    /// Puts the compaction of a register into effect.
+    ///
+    /// @return the kind that it compacts; empty for any other register
+    private Optional<String> apply(Register register) {
+        Optional<Scope> scope = Scope.of(register);
+        scope.ifPresent(one -> compactions.set(one, holder(register).map(Entry::statement)));
+        return scope.map(Scope::kind).filter(kind -> !kind.equals(Compaction.KIND));
+    }
+
+    /// As [#work], and then for all that a changed compaction covers.
+    private Set<Register> settle(Collection<Register> registers) {
+        Set<Register> all = new HashSet<>(work(registers));
+        for (Register register : List.copyOf(all)) {
+            apply(register).ifPresent(kind -> {
+                List<Register> covered = registers(kind);
+                load(covered);
+                all.addAll(changed);
+                all.addAll(covered);
+            });
+        }
+        return all;
+    }
+
+    boolean voids(Key signer, Document<Statement> document) {
+        return compactions.voids(signer, document);
+    }
+
+    long floor(Key signer, String kind) {
+        return compactions.floor(signer, kind);
+    }
+
+    private Map<Register, Shelf> shelves(String kind) {
+        return shelves.subMap(new Register(kind, ""), new Register(kind + '\0', ""));
+    }
+
+    List<Register> registers(String kind) {
+        return List.copyOf(shelves(kind).keySet());
+    }
+
+    List<String> kinds() {
+        return shelves.keySet().stream().map(Register::kind).distinct().toList();
     }
 
     Authority authority() {
@@ -87,18 +143,41 @@ final class StatementBook {
 
     /// What holds, in the order of the registers.
     List<Entry> holders() {
-        return shelves.values().stream()
+        return holders(shelves);
+    }
+
+    List<Entry> holders(String kind) {
+        return holders(shelves(kind));
+    }
+
+    private static List<Entry> holders(Map<Register, Shelf> some) {
+        return some.values().stream()
                 .map(s -> s.holder)
                 .filter(java.util.Objects::nonNull)
                 .toList();
     }
 
-    boolean hasPlace(Key operator, Register register) {
-        Quotas.Owner owner = Quotas.of(operator, register.kind());
+    private Quotas.Owner owner(Key signer, Register register) {
+        return authority.isOnePersons(register)
+                ? Quotas.Owner.of(signer, register.kind())
+                : Quotas.Owner.shared(register.kind());
+    }
+
+    private boolean isInRoot(Register register) {
         Shelf shelf = shelves.get(register);
-        return !authority.isOnePersons(register.kind())
-                || shelf != null && (shelf.isInRoot() || quotas.counts(owner, shelf.hash))
-                || quotas.used(owner) < Quotas.limit(owner);
+        return shelf != null && shelf.isInRoot();
+    }
+
+    Optional<String> shortage(Key signer, Register register, int bytes) {
+        return isInRoot(register) ? Optional.empty() : quotas.shortage(owner(signer, register), register, bytes);
+    }
+
+    boolean exceedsFormerLimit(Key signer, Register register) {
+        return !isInRoot(register) && quotas.exceedsFormerLimit(owner(signer, register), register);
+    }
+
+    List<Usage> usage() {
+        return quotas.usage();
     }
 
     List<Alarm> alarms() {
@@ -108,6 +187,8 @@ final class StatementBook {
     List<Entry> proposals() {
         return entries.values().stream()
                 .filter(entry -> !entry.satisfied && entry.isSupported())
+                // Nodes sign compactions by themselves; nobody is asked to approve one.
+                .filter(entry -> Scope.of(entry.register()).isEmpty())
                 .sorted(Comparator.comparing(Entry::register).thenComparing(Entry.RANK))
                 .toList();
     }
@@ -118,7 +199,7 @@ final class StatementBook {
         Entry probe = new Entry(document);
         counting.forEach(key -> probe.signatures.put(key, new byte[0]));
         find(document.hash()).ifPresent(known -> probe.signatures.putAll(known.signatures));
-        authority.support(probe);
+        authority.support(probe, compactions);
         return of(probe.register()).stream().anyMatch(t -> outranks(t, probe));
     }
 
@@ -139,14 +220,14 @@ final class StatementBook {
             shelf(entry.register()).entries.add(entry);
         }
         signatures.forEach(entry.signatures::putIfAbsent);
-        authority.support(entry);
-        return work(List.of(entry.register()));
+        authority.support(entry, compactions);
+        return settle(List.of(entry.register()));
     }
 
     /// Forgets some, whatever they are.
     Set<Register> remove(Collection<Entry> some) {
         some.forEach(this::drop);
-        return work(some.stream().map(Entry::register).distinct().toList());
+        return settle(some.stream().map(Entry::register).distinct().toList());
     }
 
     private void drop(Entry entry) {
@@ -171,8 +252,8 @@ final class StatementBook {
             queue.addAll(assign(register, shelf));
             refresh(register, shelf);
             queue.addAll(trim(shelf));
+            queue.addAll(assign(register, shelf));
             if (shelf.entries.isEmpty()) {
-                queue.addAll(assign(register, shelf));
                 shelves.remove(register);
             }
         }
@@ -197,18 +278,18 @@ final class StatementBook {
 
     /// Counts a register to those whose quota it uses.
     private Collection<Register> assign(Register register, Shelf shelf) {
-        Set<Quotas.Owner> owners = new HashSet<>();
+        Map<Quotas.Owner, Integer> owners = new HashMap<>();
         if (!shelf.isInRoot()) {
             for (Entry entry : shelf.entries) {
-                if (authority.isOnePersons(register.kind())) {
-                    entry.operators.forEach(key -> owners.add(Quotas.of(key, register.kind())));
+                if (authority.isOnePersons(register)) {
+                    entry.operators.forEach(key -> owners.merge(owner(key, register), entry.size(), Math::max));
                 } else if (enough(entry)) {
-                    owners.add(new Quotas.Owner.Shared());
+                    owners.merge(Quotas.Owner.shared(register.kind()), entry.size(), Math::max);
                 }
             }
         }
         Collection<Register> touched = quotas.assign(register, shelf.hash, shelf.owners, owners);
-        shelf.owners = Set.copyOf(owners);
+        shelf.owners = Map.copyOf(owners);
         return touched;
     }
 
@@ -216,12 +297,12 @@ final class StatementBook {
     private boolean enough(Entry entry) {
         return !entry.roots.isEmpty()
                 || authority.counting(entry)
-                        >= authority.needed(entry.register().kind());
+                        >= authority.needed(entry.register());
     }
 
     private boolean isSatisfied(Entry entry, Shelf shelf) {
-        String kind = entry.register().kind();
-        if (authority.rule(kind).once() && entry.statement().expires() == 0) {
+        Register register = entry.register();
+        if (authority.rule(register).once() && entry.statement().expires() == 0) {
             return false;
         }
         if (!entry.roots.isEmpty()) {
@@ -233,9 +314,9 @@ final class StatementBook {
         if (shelf.isInRoot()) {
             return true;
         }
-        return authority.isOnePersons(kind)
-                ? entry.operators.stream().anyMatch(key -> quotas.counts(Quotas.of(key, kind), shelf.hash))
-                : quotas.counts(new Quotas.Owner.Shared(), shelf.hash);
+        return authority.isOnePersons(register)
+                ? entry.operators.stream().anyMatch(key -> quotas.counts(owner(key, register), register, shelf.hash))
+                : quotas.counts(Quotas.Owner.shared(register.kind()), register, shelf.hash);
     }
 
     private void refresh(Register register, Shelf shelf) {

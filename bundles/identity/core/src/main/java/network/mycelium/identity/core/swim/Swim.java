@@ -69,6 +69,14 @@ public final class Swim {
         intake.remember(place, version);
     }
 
+    /// Restores a member's last word, which was verified before this node started, so that it is passed on again.
+    public void restore(Alive word) {
+        if (members.get(word.place()).isEmpty()) {
+            members.put(word);
+            neighbours.chooseAgain();
+        }
+    }
+
     /// A link with a member is there, or there anew.
     public void linked(long place, long now) {
         awake(now);
@@ -105,9 +113,9 @@ public final class Swim {
         inbox.admitted(place, now);
     }
 
-    /// It belongs to the network no more.
+    /// It belongs to the network no more. This node keeps its own word, which counts again after a renewal.
     public void forget(long place) {
-        if (members.get(place).isPresent()) {
+        if (place != self && members.get(place).isPresent()) {
             suspicions.end(place);
             members.remove(place);
             neighbours.chooseAgain();

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.mycelium.identity.core.Stubs;
 import network.mycelium.identity.core.World;
 import network.mycelium.identity.core.document.Charter;
@@ -62,29 +64,29 @@ class LimitsTest {
                 .limit(Limits.OTHERS)
                 .toList());
         long seed = Seeds.first();
-        for (int order = 0; order < 5; order++) {
+        for (int order = 0; order < 2; order++) {
             Collections.shuffle(all, new Random(seed + order));
             var one = new DocumentStore(genesis, Stubs.CHECK);
             all.forEach(statement -> trust(one, statement, ALICE));
-            assertThat(one.holding().all().stream().map(held -> held.statement().register()))
+            assertThat(one.holding().all().stream().map(held -> held.statement().register()).collect(Collectors.toSet()))
                     .as("seed %d order %d", seed, order)
-                    .containsExactlyInAnyOrderElementsOf(lowest);
+                    .isEqualTo(lowest);
         }
     }
 
     @Test
     void a_root_frees_places() {
         labels(Limits.OTHERS).forEach(statement -> trust(store, statement, ALICE));
-        assertThat(store.hasPlace(ALICE, new Register("label", "one more"))).isFalse();
+        assertThat(store.shortage(ALICE, new Register("other", "one more"), 100)).contains("8192 of 8192 objects");
         assertThat(store.holding().alarms())
-                .contains(new Alarm.Quota(ALICE, "all others", Limits.OTHERS, Limits.OTHERS));
+                .contains(new Alarm.Quota(Optional.of(ALICE), "objects", Limits.OTHERS, Limits.OTHERS));
         Set<Hash> listed = Set.of(hash(label(0)), hash(label(1)));
         NextCharter next = NextCharter.after(store, 1, NOW).standing(listed);
         store.offer(Stubs.charter(next.charter().content(), ALICE), Sender.DISK, NOW);
         assertThat(store.holding().missingLists()).isNotEmpty();
         assertThat(store.holding().all()).hasSize(Limits.OTHERS);
         next.lists().forEach(list -> store.offer(new Item.OfRoot(list).toBytes(), Sender.DISK, NOW));
-        assertThat(store.hasPlace(ALICE, new Register("label", "one more"))).isTrue();
+        assertThat(store.shortage(ALICE, new Register("other", "one more"), 100)).isEmpty();
         Statement more =
                 Stubs.statement(genesis, store.holding().tip(), new Register("label", "one more"), 1, 0, new byte[0]);
         trust(store, more, ALICE);

@@ -195,6 +195,7 @@ public final class CharterSigning {
                 .filter(held -> isKept(held, keep))
                 .map(held -> held.document().hash())
                 .forEach(stands::add);
+        next.compactions().forEach(held -> stands.add(held.document().hash()));
         if (keep.revocations()) {
             next.revocations().stream().map(held -> held.document().hash()).forEach(stands::add);
         }

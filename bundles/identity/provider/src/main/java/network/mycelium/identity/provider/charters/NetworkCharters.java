@@ -315,9 +315,9 @@ public final class NetworkCharters implements Charters {
             case Alarm.LongChain(int charters) ->
                 "There are %d charters, of %d at most. Found another network before that"
                         .formatted(charters, Limits.CHARTERS);
-            case Alarm.Quota(Key operator, String kind, int used, int of) ->
-                "%s has said %d of %d statements of %s. `network charter close` makes room"
-                        .formatted(NodeSigner.peer(operator), used, of, kind);
+            case Alarm.Quota(Optional<Key> operator, String unit, long used, long of) ->
+                "Quota nearly reached: %s has %d of %d %s. Remove what is no longer needed and run `network compact`, or run `network charter close`"
+                        .formatted(operator.map(Key::peer).orElse("the network"), used, of, unit);
         };
     }
 

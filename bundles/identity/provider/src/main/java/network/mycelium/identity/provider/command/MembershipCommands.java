@@ -7,14 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberHoldings;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Invitation;
@@ -22,6 +21,7 @@ import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.provider.seed.Place;
+import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -60,6 +60,9 @@ public final class MembershipCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile NodeControl node;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<MemberHoldings> holdings = List.of();
 
     private static List<Command> all() {
         return List.of(
@@ -100,9 +103,9 @@ public final class MembershipCommands implements CommandGroup {
                                 0,
                                 1)
                         .valued("--seed-spore", "--ticket-file", "--name"),
-                Command.of("leave", "[--force]", "Forget the network", 0, 0).flags("--force"),
-                Command.of("members", "", "Who belongs to the network", 0, 0),
-                Command.of("revoke", "NAME", "Take a membership back", 1, 1),
+                Command.of("leave", "[--force]", "Leave the network; the other members list this node as left", 0, 0).flags("--force"),
+                Command.of("members", "", "List the members, their states and when their certificates expire", 0, 0),
+                Command.of("revoke", "NAME", "Revoke a membership; no data is deleted", 1, 1),
                 Command.of("readmit", "NAME PEER", "Let a revoked member in again, under another key", 2, 2),
                 Command.of("rotate-key", "[--code FILE|-]", "Give this node another key; it starts again at once", 0, 0)
                         .valued("--code"),
@@ -110,11 +113,11 @@ public final class MembershipCommands implements CommandGroup {
                 Command.of("recover", "NAME PEER", "Say that a member lost its key, and has another one", 2, 2),
                 Command.of(
                                 "audit",
-                                "[--check]",
-                                "What was done to the network from this node; whether the others heard the same",
+                                "[--check] | [--lines N] [--before NUMBER]",
+                                "List what was done to the network from this node, or compare that with the members",
                                 0,
                                 0)
-                        .flags("--check"));
+                        .with(List.of("--check"), List.of("--lines", "--before")));
     }
 
     @Override
@@ -135,7 +138,8 @@ public final class MembershipCommands implements CommandGroup {
                         "recover")
                 .localOnly("genesis", "init", "recover-network", "alone", "invite", "join", "leave", "rotate-key")
                 .answers(
-                        "[name, peer, access, roles:texts, labels:texts, issued:time, state, former keys:texts]",
+                        "[name, peer, access, roles:texts, labels:texts, issued:time, state, former keys:texts,"
+                                + " expires:time?]",
                         "members")
                 .answers(
                         "[number:integer, time:time, who, key, action, details, outcome, hash] | [member, "
@@ -150,7 +154,7 @@ public final class MembershipCommands implements CommandGroup {
             case "invite" -> invite(a);
             case "join" -> join(a);
             case "leave" -> leave(a.has("--force"));
-            case "members" -> members();
+            case "members" -> MembershipTables.members(identity.memberStatuses());
             case "recover-network" -> recoverNetwork(a);
             case "genesis" -> genesis(a.path(0));
             case "alone" -> alone();
@@ -159,7 +163,7 @@ public final class MembershipCommands implements CommandGroup {
             case "rotate-key" -> rotateKey(a);
             case "confirm" -> confirm(a.word(0));
             case "recover" -> recover(a.word(0), a.word(1, PeerId::parse));
-            case "audit" -> audit(a.has("--check"));
+            case "audit" -> MembershipTables.audit(identity, a);
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
     }
@@ -245,9 +249,16 @@ public final class MembershipCommands implements CommandGroup {
             throw new UsageException(
                     "To join takes a ticket: network join TICKET, or --ticket-file FILE, or --seed-spore FILE-OR-URL");
         }
-        String self = host.id().toString();
-        return Table.single(describe(identity.join(
-                ticket, arguments.option("--name", "node-" + self.substring(self.length() - 6)))));
+        Map<String, Object> values =
+                describe(identity.join(ticket, arguments.option("--name", MemberNames.byDefault(host.id()))));
+        // A recovered member or an operator keeps its terms, whatever the ticket says.
+        identity.member(host.id()).ifPresent(self -> {
+            values.put("name", self.name());
+            values.put("access", self.access().text());
+            values.put("roles", self.roles());
+            values.put("labels", MembershipTables.labels(self));
+        });
+        return Table.single(values);
     }
 
     /// The ticket first, for a seed spore may have one too.
@@ -275,8 +286,24 @@ public final class MembershipCommands implements CommandGroup {
                                     + " --force")
                             .formatted(left));
         }
+        String held = held(host.id());
+        boolean unheard = identity.members().stream()
+                        .anyMatch(m -> !m.revoked() && !m.peer().equals(host.id()))
+                && host.connections().isEmpty();
         identity.leave();
-        return "This node belongs to no network now.";
+        return "This node belongs to no network now."
+                + (unheard ? " It reached no member, so they list it as unreachable until `network revoke`." : "")
+                + held;
+    }
+
+    /// What a member stores, as further lines of a command's output.
+    private String held(PeerId peer) {
+        List<String> all = holdings.stream()
+                .flatMap(source -> source.heldBy(peer).stream())
+                .toList();
+        return all.isEmpty()
+                ? ""
+                : "\nThis data stays on that node's disk, but the network cannot reach it:\n  " + String.join("\n  ", all);
     }
 
     /// @return how many members would have no operator without this node
@@ -290,32 +317,11 @@ public final class MembershipCommands implements CommandGroup {
         return operators.equals(List.of(host.id())) ? present.size() - 1 : 0;
     }
 
-    private Object members() {
-        Table table = Table.of("name", "peer", "access", "roles", "labels", "issued", "state", "former keys");
-        // As they came, and not by their keys: people look for them there.
-        List<Member> members = identity.members().stream()
-                .sorted(Comparator.comparing(Member::issued, Comparator.nullsFirst(Comparator.naturalOrder())))
-                .toList();
-        for (Member m : members) {
-            table.row(
-                    m.name(),
-                    m.peer(),
-                    m.access().name().toLowerCase(Locale.ROOT),
-                    m.roles(),
-                    m.labels().entrySet().stream()
-                            .map(Object::toString)
-                            .sorted()
-                            .toList(),
-                    m.issued(),
-                    m.revoked() ? "revoked" : "member",
-                    m.formerKeys().stream().map(PeerId::toString).toList());
-        }
-        return table;
-    }
-
     private Object revoke(String name) throws Exception {
-        identity.revoke(NetworkArguments.anyMember(identity, name).peer());
-        return name + " is no member any more.";
+        PeerId peer = NetworkArguments.anyMember(identity, name).peer();
+        String held = held(peer);
+        identity.revoke(peer);
+        return name + " is no member any more." + held;
     }
 
     private Object readmit(String name, PeerId next) throws Exception {
@@ -346,20 +352,5 @@ public final class MembershipCommands implements CommandGroup {
 
     private Object said(Statement said) {
         return NetworkIdentity.needed(statements).told(said.kind(), said.key());
-    }
-
-    private Object audit(boolean check) throws Exception {
-        if (check) {
-            Table table = Table.of("member", "entries", "state");
-            identity.checkAudit()
-                    .forEach(w -> table.row(w.member(), w.entries(), w.agrees() ? "agrees" : "THE LOG WAS REWRITTEN"));
-            return table;
-        }
-        Table table = Table.of("number", "time", "who", "key", "action", "details", "outcome", "hash");
-        identity.audit().forEach(e -> {
-            NetworkIdentity.Deed d = e.deed();
-            table.row(e.number(), e.time(), d.actor(), d.fingerprint(), d.action(), d.details(), d.outcome(), e.hash());
-        });
-        return table;
     }
 }

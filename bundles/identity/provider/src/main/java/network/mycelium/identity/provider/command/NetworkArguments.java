@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
@@ -45,9 +46,10 @@ final class NetworkArguments {
         return TextFile.bytes(file, MAX_DOCUMENT);
     }
 
-    /// A member by its name or peer id, one that it had before too, and revoked ones.
+    /// A member by its name or peer id, one that it had before too; also one that is revoked or expired, or has left.
     static Member anyMember(NetworkIdentity identity, String nameOrPeer) {
-        List<Member> found = identity.members().stream()
+        List<Member> found = identity.memberStatuses().stream()
+                .map(MemberStatus::member)
                 .filter(m -> m.name().equals(nameOrPeer)
                         || m.keys().map(PeerId::toString).anyMatch(nameOrPeer::equals))
                 .toList();
@@ -72,7 +74,7 @@ final class NetworkArguments {
 
     /// Names for who types one: of members, where a command takes them.
     static List<String> names(NetworkIdentity identity, String kind) {
-        Stream<Member> members = identity.members().stream().filter(member -> !member.revoked());
+        Stream<Member> members = identity.memberStatuses().stream().map(MemberStatus::member).filter(member -> !member.revoked());
         return switch (kind) {
             case "NAME", "NODE", "MEMBER" -> members.map(Member::name).toList();
             case "PEER" -> members.map(member -> member.peer().toString()).toList();

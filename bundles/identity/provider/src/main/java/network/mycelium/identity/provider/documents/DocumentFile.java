@@ -37,7 +37,7 @@ public final class DocumentFile {
     }
 
     /// What was written, in its order.
-    List<byte[]> read() throws IOException {
+    public List<byte[]> read() throws IOException {
         List<byte[]> found = new ArrayList<>();
         if (!Files.exists(file)) {
             return found;
@@ -111,7 +111,7 @@ public final class DocumentFile {
         return size > SMALL && size > 2 * sizeWhenFresh;
     }
 
-    void rewrite(Collection<byte[]> documents) throws IOException {
+    public void rewrite(Collection<byte[]> documents) throws IOException {
         var out = new ByteArrayOutputStream();
         documents.forEach(d -> out.writeBytes(record(d)));
         AtomicFiles.writePrivate(file, out.toByteArray());

@@ -20,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Document;
@@ -27,16 +28,20 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.store.Alarm;
+import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.core.store.Holding;
+import network.mycelium.identity.core.store.MemberState;
 import network.mycelium.identity.core.store.Outcome;
 import network.mycelium.identity.core.store.Pin;
 import network.mycelium.identity.core.store.Sender;
 import network.mycelium.identity.core.wire.Hash;
+import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.charters.NetworkCharters;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.view.MemberView;
+import network.mycelium.identity.provider.view.Rejection;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Topic;
 
@@ -68,6 +73,10 @@ public final class NetworkDocuments {
     /// Whether another charter holds since what holds was told last.
     private boolean charterChanged;
 
+    private final PeerId self;
+    /// This node's first peer id. It is stored, because a revocation names no later key and outranks the certificate.
+    private String ownId;
+
     private List<Long> othersClock = List.of();
     private long clocksAsked = System.nanoTime() - 2 * CLOCKS_KEPT.toNanos();
     private final List<Alarm> raised = new ArrayList<>();
@@ -87,6 +96,7 @@ public final class NetworkDocuments {
         this.genesis = genesis;
         this.clock = clock;
         this.clocks = clocks;
+        this.self = NodeSigner.peer(signer.key());
         this.state = new NetworkState(folder.resolve(CHARTER));
         this.fallen = new FallenStatements(folder.resolve("fallen"));
         this.store = new DocumentStore(genesis, signer.check());
@@ -95,6 +105,30 @@ public final class NetworkDocuments {
         this.archive = new DocumentArchive(folder.resolve(DOCUMENTS), store, clock);
         archive.load();
         store.holding().all().forEach(held -> shown.put(held.statement().register(), held));
+        this.ownId = state.memberId().orElse(self.toString());
+        noteOwnId();
+    }
+
+    private void noteOwnId() {
+        Optional<String> id = new MemberView(store.holding(), 0).state(self).map(MemberState::id);
+        if (id.isPresent() && !id.get().equals(ownId)) {
+            ownId = id.get();
+            try {
+                state.memberId(ownId);
+            } catch (IOException e) {
+                LOG.log(Level.WARNING, "this node''s first peer id cannot be stored: {0}", e.getMessage());
+            }
+        }
+    }
+
+    /// Why this node is not a member, if its documents show that.
+    public synchronized Optional<Rejection> rejection() {
+        return isWaiting() ? Optional.empty() : Rejection.of(store.holding(), now(), self, ownId);
+    }
+
+    /// Asks what a signer may compact now.
+    public synchronized <T> T compactor(Key signer, Function<Compactor, T> question) {
+        return question.apply(store.compactor(signer, now()));
     }
 
     /// Writes the documents of a node that begins.
@@ -407,6 +441,22 @@ public final class NetworkDocuments {
                 .orElse(List.of());
     }
 
+    /// What is in effect about a member: its certificate with renewals and rotations, its revocation, its exclusion.
+    public synchronized List<byte[]> verdictOn(String id) {
+        List<byte[]> items = new ArrayList<>(store.credentials(id));
+        Stream.of(Register.member(id), Register.exclusion(id))
+                .flatMap(register -> store.holding().holds(register).stream())
+                .flatMap(held -> store.item(held.document().hash()).stream())
+                .forEach(items::add);
+        return items;
+    }
+
+    /// What this node shows to prove its membership. Once it is revoked, that is the revocation.
+    public synchronized List<byte[]> ownCredentials() {
+        List<byte[]> credentials = credentials(self);
+        return credentials.isEmpty() ? verdictOn(ownId) : credentials;
+    }
+
     public synchronized List<byte[]> everything() {
         return store.everything();
     }
@@ -438,6 +488,7 @@ public final class NetworkDocuments {
     public void tick(Duration ran) throws IOException {
         List<Statement> changes;
         synchronized (this) {
+            noteOwnId();
             store.forget(now());
             state.onceForgotten(store.onceForgotten());
             List<Pin> path = new ArrayList<>();

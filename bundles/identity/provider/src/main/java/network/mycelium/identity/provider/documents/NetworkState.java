@@ -27,6 +27,7 @@ final class NetworkState {
     private long followedMillis;
     private long onceForgotten;
     private long codeChecked;
+    private String memberId;
 
     /// A wrong pin would have this node follow nobody: a damaged file is as none.
     NetworkState(Path path) throws IOException {
@@ -46,6 +47,7 @@ final class NetworkState {
                 case 3 -> followedMillis = in.varint();
                 case 4 -> onceForgotten = in.varint();
                 case 5 -> codeChecked = in.varint();
+                case 6 -> memberId = in.utf8();
                 default -> {}
             }
         }
@@ -83,6 +85,16 @@ final class NetworkState {
 
     void codeChecked(long now) throws IOException {
         codeChecked = now;
+        save();
+    }
+
+    /// This node's first peer id, if it has another one now.
+    Optional<String> memberId() {
+        return Optional.ofNullable(memberId);
+    }
+
+    void memberId(String id) throws IOException {
+        memberId = id;
         save();
     }
 
@@ -128,6 +140,9 @@ final class NetworkState {
         }
         if (followed != null) {
             out.message(2, write(followed));
+        }
+        if (memberId != null) {
+            out.text(6, memberId);
         }
         file.rewrite(List.of(out.varint(3, followedMillis)
                 .varint(4, onceForgotten)

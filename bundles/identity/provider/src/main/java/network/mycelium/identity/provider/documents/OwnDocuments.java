@@ -64,10 +64,13 @@ public final class OwnDocuments {
         }
     }
 
+    /// At a bound a quarter goes at once, or each further statement would rewrite the file.
     private boolean forget(long now) {
         int before = all.size();
+        boolean full = all.size() > MAX || size > MAX_BYTES;
         while (!all.isEmpty()
-                && (all.getFirst().signed < now - KEPT.toMillis() || all.size() > MAX || size > MAX_BYTES)) {
+                && (all.getFirst().signed < now - KEPT.toMillis()
+                        || full && (all.size() > MAX / 4 * 3 || size > MAX_BYTES / 4 * 3))) {
             size -= all.removeFirst().item.length;
         }
         return all.size() < before;

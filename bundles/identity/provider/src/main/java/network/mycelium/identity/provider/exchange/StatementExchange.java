@@ -133,26 +133,38 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private void compare(Connection connection) {
         try (Stream stream = connection.open(PROTOCOL)) {
             stream.timeout(PATIENCE);
-            switch (common(stream, true)) {
-                case NOTHING -> {
-                    return;
-                }
-                case CHARTERS -> exchange(stream);
-                case ALL_DOCUMENTS -> {}
+            boolean synced =
+                    switch (common(stream, true)) {
+                        case NOTHING -> false;
+                        case CHARTERS -> exchange(stream);
+                        case ALL_DOCUMENTS -> true;
+                    };
+            if (synced) {
+                compared.run();
             }
-            compared.run();
         } catch (IOException | IllegalArgumentException e) {
             LOG.log(Level.DEBUG, "no comparison of statements with {0}: {1}", connection.peer(), e.getMessage());
         }
     }
 
-    private void exchange(Stream stream) throws IOException {
+    private boolean exchange(Stream stream) throws IOException {
         Set<Hash> mine = documents.digests();
         Delimited.write(stream, new Comparison(List.of(), List.copyOf(mine)).toBytes());
         Comparison answer = read(stream, MAX_ANSWER);
         List<Hash> wanted = answer.hashes().stream().filter(mine::contains).toList();
         Delimited.write(stream, new Comparison(documents.items(wanted, MAX_GIVEN), List.of()).toBytes());
-        documents.takeAll(answer.items(), sender(stream));
+        return take(answer.items(), stream);
+    }
+
+    /// @return whether the peer had nothing more to give
+    private boolean take(List<byte[]> items, Stream stream) throws IOException {
+        documents.takeAll(items, sender(stream));
+        return items.stream().mapToLong(item -> item.length).sum() + Item.MAX_SIZE <= MAX_GIVEN;
+    }
+
+    /// The connected members that follow another charter.
+    public Set<PeerId> apart() {
+        return Set.copyOf(apart);
     }
 
     @Override
@@ -181,20 +193,21 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private void answer(Stream stream) throws IOException {
         stream.timeout(PATIENCE);
         try {
-            switch (common(stream, false)) {
-                case NOTHING -> {
-                    return;
-                }
-                case CHARTERS -> answerExchange(stream);
-                case ALL_DOCUMENTS -> {}
+            boolean synced =
+                    switch (common(stream, false)) {
+                        case NOTHING -> false;
+                        case CHARTERS -> answerExchange(stream);
+                        case ALL_DOCUMENTS -> true;
+                    };
+            if (synced) {
+                compared.run();
             }
-            compared.run();
         } catch (IllegalArgumentException e) {
             throw new IOException("The peer compares statements in a way that is not understood", e);
         }
     }
 
-    private void answerExchange(Stream stream) throws IOException {
+    private boolean answerExchange(Stream stream) throws IOException {
         Set<Hash> missing = new HashSet<>(documents.digests());
         List<Hash> wanted = new ArrayList<>();
         for (Hash hash : read(stream, MAX_SUMMARY).hashes()) {
@@ -203,7 +216,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
             }
         }
         Delimited.write(stream, new Comparison(documents.items(missing, MAX_GIVEN), wanted).toBytes());
-        documents.takeAll(read(stream, MAX_ITEMS).items(), sender(stream));
+        return take(read(stream, MAX_ITEMS).items(), stream);
     }
 
     private CharterExchange.Common common(Stream stream, boolean leads) throws IOException {

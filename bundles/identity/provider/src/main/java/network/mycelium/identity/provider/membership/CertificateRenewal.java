@@ -25,7 +25,11 @@ public final class CertificateRenewal implements AutoCloseable {
     /// What must be left, or it is renewed.
     public static final Duration LEFT = Duration.ofDays(60);
 
-    private static final Duration LOOK = Duration.ofHours(1);
+    /// With less than this left, every operator renews a certificate, and health checks warn.
+    public static final Duration OVERDUE = Duration.ofDays(30);
+
+    /// Short, because the clock may jump, as when a host resumes from suspend.
+    private static final Duration LOOK = Duration.ofMinutes(1);
     /// While it could not be done, as before the first comparison.
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
@@ -92,17 +96,24 @@ public final class CertificateRenewal implements AutoCloseable {
                         .anyMatch(alarm -> alarm instanceof Alarm.Fork)) {
             return true;
         }
-        long soon = clock.millis() + LEFT.toMillis();
-        List<MemberState> due = documents.read(holding -> holding.members().stream()
-                .filter(member -> member.expires() != 0 && member.expires() < soon)
-                .toList());
+        if (!due().isEmpty()) {
+            certificates.tryToSync();
+        }
         boolean done = true;
-        for (MemberState member : due) {
-            if (!closed && isOwnTask(member.id())) {
+        for (MemberState member : due()) {
+            boolean overdue = member.expires() < clock.millis() + OVERDUE.toMillis();
+            if (!closed && (overdue || isOwnTask(member.id()))) {
                 done &= renew(member);
             }
         }
         return done;
+    }
+
+    private List<MemberState> due() {
+        long soon = clock.millis() + LEFT.toMillis();
+        return documents.read(holding -> holding.members().stream()
+                .filter(member -> member.expires() != 0 && member.expires() < soon)
+                .toList());
     }
 
     private boolean renew(MemberState member) {

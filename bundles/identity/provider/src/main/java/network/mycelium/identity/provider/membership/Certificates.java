@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.member.Member;
@@ -85,7 +86,7 @@ public final class Certificates {
         if (objection.isPresent()) {
             throw new IdentityException(Kind.DENIED, objection.get());
         }
-        List<network.mycelium.identity.Member> all = documents.view(MemberView::all);
+        List<network.mycelium.identity.Member> all = documents.view(MemberView::statuses).stream().map(MemberStatus::member).toList();
         if (MemberNames.isTaken(name, peer, all)) {
             throw new IdentityException(
                     Kind.DENIED, "The name %s is another member's; join with another --name".formatted(name));
@@ -177,6 +178,40 @@ public final class Certificates {
         state.key().ifPresent(keys::add);
         state.member().firstKey().ifPresent(keys::add);
         return keys;
+    }
+
+    /// Gives a reachable member the time to report revocations first. Expired members cannot, so it may be in vain.
+    void tryToSync() {
+        try {
+            statements.awaitCompared();
+        } catch (IdentityException e) {
+            System.getLogger(Certificates.class.getName())
+                    .log(System.Logger.Level.INFO, "renewing certificates without a sync: {0}", e.getMessage());
+        }
+    }
+
+    /// The certificate that a ticket would give to a member that joins again, if it differs from the present one.
+    ///
+    /// @param left whether the member is known to have left. If not, a recovered member keeps its terms
+    public Optional<Member> changedBy(PeerId peer, String name, CertificateTerms terms, boolean left)
+            throws IdentityException {
+        Member present = state(peer).map(MemberState::member).orElse(null);
+        if (present == null
+                || present.generation() > 1 && !left
+                || documents.read(holding -> holding.isOperator(Key.of(peer)))) {
+            return Optional.empty();
+        }
+        String next = name.equals(MemberNames.byDefault(peer)) ? present.name() : name;
+        if (!next.equals(present.name())) {
+            checkName(next, peer);
+        }
+        return Optional.of(terms.certificate(present.generation(), present.firstKey().orElseThrow(), next))
+                .filter(certificate -> !certificate.equals(present));
+    }
+
+    /// Replaces a member's certificate by one of the same generation.
+    public void replace(PeerId peer, Member certificate) throws IdentityException {
+        certify(known(peer).id(), certificate);
     }
 
     /// For longer: 90 days from now.

@@ -15,6 +15,7 @@ import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.member.Rotation;
+import network.mycelium.identity.core.store.Limits;
 import network.mycelium.identity.core.store.MemberState;
 import network.mycelium.identity.core.store.Outcome;
 import network.mycelium.identity.core.wire.Hash;
@@ -62,6 +63,13 @@ public final class KeyRotation {
         Optional<MemberState> state = documents
                 .view(view -> view.state(self))
                 .filter(s -> s.key().filter(present.key()::equals).isPresent());
+        // A further rotation would not be followed, and the node would lock itself out.
+        if (state.filter(s -> s.formerKeys().size() >= Limits.ROTATIONS).isPresent()) {
+            throw new IdentityException(
+                    Kind.STATE,
+                    "This node has replaced its key %d times. Ask an operator for `network confirm %s` first."
+                            .formatted(Limits.ROTATIONS, state.get().member().name()));
+        }
         try {
             Envelopes prepared = keys.prepare();
             var next = new NodeSigner(prepared);

@@ -10,21 +10,29 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import network.mycelium.identity.core.document.Item;
+import network.mycelium.identity.core.document.Signed;
+import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.exchange.CharterExchange;
+import network.mycelium.identity.provider.view.Rejection;
 import network.mycelium.libp2p.Admission;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -47,6 +55,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     private static final int MAX_HELLO = 256;
     private static final int MAX_PROOF = 256 << 10;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REFUSAL_SHOWN = Duration.ofMinutes(1);
 
     private final byte[] network;
     private final Envelopes envelopes;
@@ -55,6 +64,9 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     private final AtomicLong agreements = new AtomicLong();
     /// Connections whose other side dialled, and what came of its proof; forgotten with the connection.
     private final Map<Connection, CompletableFuture<Void>> incoming = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /// When members last refused this node's proof, as [System#nanoTime] gives it.
+    private final Map<PeerId, Long> refusedBy = new ConcurrentHashMap<>();
 
     public MembershipProof(Envelopes envelopes, NetworkDocuments documents) {
         this.network = documents.genesis().hash().bytes();
@@ -104,6 +116,13 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     /// How often this node and another one found that they follow the same charters.
     public long agreements() {
         return agreements.get();
+    }
+
+    /// The members that refused this node lately, and have not accepted it since.
+    public Set<PeerId> refusedBy() {
+        long now = System.nanoTime();
+        refusedBy.values().removeIf(when -> now - when > REFUSAL_SHOWN.toNanos());
+        return Set.copyOf(refusedBy.keySet());
     }
 
     private CompletableFuture<Void> waiting(Connection connection) {
@@ -178,9 +197,9 @@ public final class MembershipProof implements Admission, ProtocolHandler {
 
     private byte[] proof(Stream stream, byte[] mine, byte[] theirs) throws IOException {
         byte[] signed = signed(stream, envelopes.self().bytes(), mine, theirs);
-        List<byte[]> items = new ArrayList<>(documents.credentials(envelopes.self()));
+        List<byte[]> items = new ArrayList<>(documents.ownCredentials());
         items.addAll(documents.credentials(stream.peer()));
-        return new Proof(envelopes.seal(DOMAIN, TYPE, signed), items).toBytes();
+        return new Proof(envelopes.seal(DOMAIN, TYPE, signed), items, false).toBytes();
     }
 
     private static byte[] signed(Stream stream, byte[] signer, byte[] signersNonce, byte[] othersNonce) {
@@ -190,8 +209,12 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     }
 
     private void check(Stream stream, byte[] proof, byte[] theirs, byte[] mine) throws IOException {
+        Proof told;
         try {
-            Proof told = Proof.parse(proof);
+            told = Proof.parse(proof);
+            if (told.refused() && stream.connection().outbound()) {
+                throw refusal(stream, told);
+            }
             Envelopes.Opened opened = envelopes.open(DOMAIN, told.envelope());
             byte[] expected = signed(stream, stream.peer().bytes(), theirs, mine);
             if (!opened.signer().equals(stream.peer()) || !MessageDigest.isEqual(opened.payload(), expected)) {
@@ -202,8 +225,48 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             throw refused(stream, "its proof is not understood: " + e.getMessage());
         }
         if (!documents.view(view -> view.isMember(stream.peer()))) {
+            if (!stream.connection().outbound()) {
+                explain(stream, told);
+            }
             throw refused(stream, "it is no member, or not any more");
         }
+        refusedBy.remove(stream.peer());
+    }
+
+    /// Sends a refused dialler the signed documents that are in effect about it.
+    private void explain(Stream stream, Proof told) {
+        List<byte[]> items = documents.verdictOn(claimedId(told).orElse(stream.peer().toString()));
+        try {
+            Delimited.write(stream, new Proof(new byte[0], items, true).toBytes());
+            // The dialler closes the stream when it has read that; closing it here first could discard it.
+            stream.input().read();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "{0} did not wait for the refusal: {1}", stream.peer(), e.getMessage());
+        }
+    }
+
+    /// A proof begins with the sender's certificate, whose key is its first peer id.
+    private static Optional<String> claimedId(Proof told) {
+        try {
+            return !told.items().isEmpty() && Item.parse(told.items().getFirst()) instanceof Item.OfStatement(Signed signed)
+                    ? Optional.of(Statement.parse(signed.document()).register().key())
+                    : Optional.empty();
+        } catch (MalformedDocument e) {
+            return Optional.empty();
+        }
+    }
+
+    private Libp2pException refusal(Stream stream, Proof told) throws IOException {
+        documents.takeAll(told.items(), Sender.stranger(stream.peer().toString()));
+        if (documents.view(view -> view.member(stream.peer())).isPresent()) {
+            refusedBy.put(stream.peer(), System.nanoTime());
+        }
+        return new Libp2pException(
+                Kind.REFUSED,
+                "%s refused this node: %s"
+                        .formatted(
+                                stream.peer(),
+                                documents.rejection().map(Rejection::reason).orElse("it takes this node for no member")));
     }
 
     private static Libp2pException refused(Stream stream, String why) {

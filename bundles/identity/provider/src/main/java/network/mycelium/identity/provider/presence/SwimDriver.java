@@ -119,6 +119,12 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         }
     }
 
+    void restore(Alive word) {
+        synchronized (swim) {
+            swim.restore(word);
+        }
+    }
+
     void refused(PeerId peer) {
         synchronized (swim) {
             swim.refused(Place.of(peer));

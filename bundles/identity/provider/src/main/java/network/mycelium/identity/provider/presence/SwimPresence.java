@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -37,6 +38,8 @@ public final class SwimPresence implements Presence, AutoCloseable {
     private final Tellings tellings = new Tellings();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile byte[] report = {};
+    private volatile boolean leaving;
+    private final Departures departures;
     private final SwimDriver driver;
 
     /// @param members who belongs to the network now, by the keys that they have now
@@ -54,6 +57,40 @@ public final class SwimPresence implements Presence, AutoCloseable {
         this.host = host;
         this.roster = new Roster(envelopes, members);
         this.driver = new SwimDriver(host, roster, heads, folder, clock, timing, this::telling, this::tell);
+        this.departures = new Departures(folder.resolve("left"));
+    }
+
+    /// A member that has just left is disconnected, which tells it that its word is stored.
+    private void noteDepartures() {
+        Map<Long, PeerId> places = roster.places();
+        for (Alive word : driver.ask((swim, now) -> List.copyOf(swim.members()))) {
+            PeerId peer = places.get(word.place());
+            if (peer != null && !peer.equals(host.id()) && departures.note(word, tellings.of(word).left())) {
+                Thread.ofVirtual().name("left " + peer).start(() -> host.disconnect(peer));
+            }
+        }
+    }
+
+    /// Whether a member's last word is that it has left.
+    public boolean hasLeft(PeerId peer) {
+        return departures.contains(peer);
+    }
+
+    /// Forgets the departures of all other members.
+    public void retainDepartures(Collection<PeerId> members) {
+        departures.retain(members.stream().map(Place::of).collect(Collectors.toSet()));
+    }
+
+    /// Reports that this node leaves. Each member that has stored this closes its connections to this node.
+    public void leave() {
+        leaving = true;
+        driver.tell();
+    }
+
+    /// Whether a member's version understands compactions; empty if this node has no word of it.
+    public Optional<Boolean> compacts(PeerId peer) {
+        return driver.ask((swim, now) -> swim.member(Place.of(peer)))
+                .map(word -> tellings.of(word).compacts());
     }
 
     public void start() {
@@ -67,10 +104,13 @@ public final class SwimPresence implements Presence, AutoCloseable {
     }
 
     private byte[] telling() {
-        return new Telling(host.addresses(), report).toBytes();
+        return (leaving
+ ? new Telling(List.of(), new byte[0], true, true)
+ : new Telling(host.addresses(), report, false, true)).toBytes();
     }
 
     private void tell() {
+        noteDepartures();
         for (Runnable listener : listeners) {
             try {
                 listener.run();
@@ -83,6 +123,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
     /// Somebody joined, left, or has another key now.
     public void membersChanged() {
         driver.membersChanged();
+        departures.words().stream().filter(word -> roster.isMember(word.place())).forEach(driver::restore);
         tellings.retain(roster.places().keySet());
     }
 
@@ -126,7 +167,9 @@ public final class SwimPresence implements Presence, AutoCloseable {
         List<Present> all = new ArrayList<>();
         for (Living one : driver.ask(this::living)) {
             Telling told = tellings.of(one.word);
-            all.add(new Present(one.peer, told.addresses(), Duration.ofMillis(one.silence), told.report()));
+            if (!told.left()) {
+                all.add(new Present(one.peer, told.addresses(), Duration.ofMillis(one.silence), told.report()));
+            }
         }
         all.add(new Present(host.id(), host.addresses(), Duration.ZERO, report));
         all.sort(Comparator.comparing(one -> one.peer().toString()));
@@ -136,7 +179,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
     @Override
     public State state(PeerId peer) {
         long place = Place.of(peer);
-        return roster.isMember(place)
+        return roster.isMember(place) && !hasLeft(peer)
                 ? State.valueOf(
                         driver.ask((swim, now) -> swim.state(place, now)).name())
                 : State.DEAD;

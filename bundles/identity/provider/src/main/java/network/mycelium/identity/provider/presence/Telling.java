@@ -3,6 +3,7 @@ package network.mycelium.identity.provider.presence;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.identity.Presence;
+import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
@@ -10,14 +11,23 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// What a member tells all others of itself: `Told` in `swim.proto`.
 ///
 /// @param addresses where it says that it can be reached
-record Telling(List<Multiaddr> addresses, byte[] report) {
+/// @param left whether it has left the network
+/// @param compacts whether its version understands compactions
+record Telling(List<Multiaddr> addresses, byte[] report, boolean left, boolean compacts) {
     private static final int MAX_ADDRESSES = 16;
     private static final Telling NOTHING = new Telling(List.of(), new byte[0]);
+
+    Telling(List<Multiaddr> addresses, byte[] report) {
+        this(addresses, report, false, false);
+    }
 
     byte[] toBytes() {
         var out = new ProtoWriter();
         addresses.stream().limit(MAX_ADDRESSES).forEach(address -> out.bytes(1, address.bytes()));
-        return out.bytes(2, report).toBytes();
+        out.bytes(2, report);
+        Fields.put(out, 3, left);
+        Fields.put(out, 4, compacts);
+        return out.toBytes();
     }
 
     /// What makes no sense counts as nothing: the member lives all the same.
@@ -34,13 +44,19 @@ record Telling(List<Multiaddr> addresses, byte[] report) {
         var in = new ProtoReader(bytes);
         List<Multiaddr> addresses = new ArrayList<>();
         byte[] report = {};
+        boolean left = false;
+        boolean compacts = false;
         for (int field; (field = in.next()) != 0; ) {
             if (field == 1 && addresses.size() < MAX_ADDRESSES) {
                 addresses.add(Multiaddr.parse(in.bytes()));
             } else if (field == 2 && in.length() <= Presence.MAX_REPORT) {
                 report = in.bytes();
+            } else if (field == 3) {
+                left = in.varint() != 0;
+            } else if (field == 4) {
+                compacts = in.varint() != 0;
             }
         }
-        return new Telling(List.copyOf(addresses), report);
+        return new Telling(List.copyOf(addresses), report, left, compacts);
     }
 }

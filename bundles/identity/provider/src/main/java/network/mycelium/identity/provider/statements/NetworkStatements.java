@@ -22,6 +22,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.QuorumEngine;
 import network.mycelium.identity.Statements;
+import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
@@ -64,6 +65,7 @@ public final class NetworkStatements implements Statements {
     private final InstantSource clock;
     private final AuditLog audit;
     private final Supplier<QuorumEngine> engines;
+    private final StatementCompaction compaction;
     /// What this node put to the validators' vote, which no list of proposals has.
     private final Map<Register, Statement> voted = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
@@ -91,7 +93,8 @@ public final class NetworkStatements implements Statements {
             SignerFile memory,
             InstantSource clock,
             AuditLog audit,
-            Supplier<QuorumEngine> engines) {
+            Supplier<QuorumEngine> engines,
+            StatementCompaction.Peers peers) {
         this.documents = documents;
         this.own = own;
         this.signer = signer;
@@ -99,6 +102,7 @@ public final class NetworkStatements implements Statements {
         this.clock = clock;
         this.audit = audit;
         this.engines = engines;
+        this.compaction = new StatementCompaction(documents, own, signer, clock, peers);
         this.tip = documents.tip().charter();
         // The other copy of what this node said, should that be damaged; twice, for some wait for a later charter.
         for (int i = 0; i < 2; i++) {
@@ -134,6 +138,30 @@ public final class NetworkStatements implements Statements {
         compared.countDown();
     }
 
+    public boolean hasCompared() {
+        return compared.getCount() == 0;
+    }
+
+    /// Compacts all that was removed.
+    public List<StatementCompaction.Result> compact(boolean force) throws IdentityException {
+        awaitCompared();
+        checkMaySay(Compaction.KIND);
+        synchronized (speaking) {
+            List<StatementCompaction.Result> results = compaction.compact(force);
+            audit.append(clock.instant(), "compact", force ? "forced" : "");
+            return results;
+        }
+    }
+
+    /// Takes part in the compactions that need several signers. Called after documents changed.
+    public void compactTogether() throws IdentityException {
+        if (hasCompared()) {
+            synchronized (speaking) {
+                compaction.changed();
+            }
+        }
+    }
+
     /// A restored backup has forgotten attempts and sequences, and would be outranked by what it said before.
     public void awaitCompared() throws IdentityException {
         awaitCompared(UNTIL_COMPARED);
@@ -144,9 +172,8 @@ public final class NetworkStatements implements Statements {
             if (!compared.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IdentityException(
                         Kind.STATE,
-                        "Since its start this node has not compared what it knows with another member, so it says"
-                                + " nothing: what it would say might be outranked by what it has forgotten. Connect it"
-                                + " with a member, or use `network alone` if there is none any more.");
+                        "This node has not compared its state with another member since it started, so it refuses"
+                                + " changes. Connect it to a member, or run `network alone` if all others are gone.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -194,10 +221,16 @@ public final class NetworkStatements implements Statements {
             String action,
             Predicate<Optional<network.mycelium.identity.Statement>> condition)
             throws IdentityException {
-        awaitCompared();
+        // Renewals rank by their end, so a forgotten sequence does no harm; and expired members cannot sync.
+        if (!register.kind().equals(Renewal.KIND)) {
+            awaitCompared();
+        }
         Draft draft;
         QuorumEngine engine = engines.get();
         synchronized (speaking) {
+            if (hasCompared()) {
+                compaction.makeRoom(register, body.length + Statement.MAX_SIZE - Statement.MAX_BODY);
+            }
             draft = drafted(register, body, life, condition);
             Statement statement = draft.document().content();
             checkOnce(statement);
@@ -372,7 +405,7 @@ public final class NetworkStatements implements Statements {
         if (standing.held().isPresent() && !standing.holds() && standing.needed() == 1) {
             throw new IdentityException(
                     Kind.STATE,
-                    "%s does not hold: this operator has said as much as one may (`network charter close` makes room)."
+                    "Quota reached, so %s is not in effect. See `network quota`, and run `network compact`."
                             .formatted(statement.register()));
         }
         if (!action.isEmpty()) {
@@ -522,7 +555,10 @@ public final class NetworkStatements implements Statements {
 
     private network.mycelium.identity.Statement sign(Document<Statement> document, String action)
             throws IdentityException {
-        return say(document.bytes(), List.of(signer.sign(SigningInput.STATEMENT, document.hash())), action);
+        synchronized (speaking) {
+            compaction.check(document);
+            return say(document.bytes(), List.of(signer.sign(SigningInput.STATEMENT, document.hash())), action);
+        }
     }
 
     /// Stands by what another operator said, whether it holds or fell: this node signs the same document where its
@@ -552,7 +588,7 @@ public final class NetworkStatements implements Statements {
                 && holding.charter().floor() <= statement.charter()
                 && statement.charter() < holding.path().size()
                 && holding.path().get(statement.charter()).hash().equals(statement.charterHash()));
-        if (counts) {
+        if (counts && !documents.compactor(signer.key(), compactor -> compactor.voids(said))) {
             return sign(said, "endorse");
         }
         Duration life = statement.expires() == 0
@@ -590,7 +626,8 @@ public final class NetworkStatements implements Statements {
         List<network.mycelium.identity.Statement> all = new ArrayList<>(documents.read(
                 holding -> holding.all().stream().map(MemberView::statement).toList()));
         all.addAll(fallen());
-        all.removeIf(statement -> !statement.signers().contains(signer));
+        all.removeIf(statement -> 
+                !statement.signers().contains(signer) || statement.kind().equals(Compaction.KIND));
         return all;
     }
 

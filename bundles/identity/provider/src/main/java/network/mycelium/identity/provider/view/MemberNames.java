@@ -19,6 +19,12 @@ public final class MemberNames {
 
     private MemberNames() {}
 
+    /// The name of a node that joins without choosing one.
+    public static String byDefault(PeerId peer) {
+        String id = peer.toString();
+        return "node-" + id.substring(id.length() - 6);
+    }
+
     /// Why nobody may be called that.
     public static Optional<String> objection(String name) {
         if (name.isBlank() || name.length() > MAX) {

@@ -3,6 +3,7 @@ package network.mycelium.identity.provider.view;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberStatus;
+import network.mycelium.identity.MemberStatus.State;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
@@ -38,25 +41,36 @@ public final class MemberView {
 
     /// All, revoked ones too, without those whose certificates expired.
     public List<Member> all() {
-        Map<String, Member> found = new LinkedHashMap<>();
+        return statuses().stream()
+                .filter(status -> status.state() != State.EXPIRED)
+                .map(MemberStatus::member)
+                .toList();
+    }
+
+    /// All, expired ones too. The documents do not show who has left.
+    public List<MemberStatus> statuses() {
+        Map<PeerId, Member> found = new LinkedHashMap<>();
+        Set<PeerId> expired = new HashSet<>();
         for (Operator operator : holding.operators()) {
             Member member = operator(operator);
-            found.put(member.peer().toString(), member);
+            found.put(member.peer(), member);
         }
         for (Held held : holding.all(MEMBER)) {
             String id = held.statement().register().key();
-            byCertificate(id, held)
-                    .ifPresent(member -> found.putIfAbsent(member.peer().toString(), member));
+            Optional<MemberState> state = holding.member(id);
+            Member member = state.map(this::member).orElseGet(() -> revoked(id, held));
+            if (found.putIfAbsent(member.peer(), member) == null
+                    && state.filter(one -> one.expired(now)).isPresent()) {
+                expired.add(member.peer());
+            }
         }
-        return MemberNames.distinct(List.copyOf(found.values()));
-    }
-
-    private Optional<Member> byCertificate(String id, Held held) {
-        Optional<MemberState> state = holding.member(id);
-        if (state.isEmpty()) {
-            return held.statement().member().filter(m -> m.revoked()).map(m -> revoked(id, held));
-        }
-        return state.filter(s -> !s.expired(now)).map(this::member);
+        return MemberNames.distinct(List.copyOf(found.values())).stream()
+                .map(member -> new MemberStatus(
+                        member,
+                        expired.contains(member.peer())
+                                ? State.EXPIRED
+                                : member.revoked() ? State.REVOKED : State.MEMBER))
+                .toList();
     }
 
     /// Whoever has this key, or had it.

@@ -1,0 +1,19 @@
+package network.mycelium.identity.provider.health;
+
+import java.util.List;
+import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.core.store.Usage;
+import network.mycelium.identity.provider.statements.StatementCompaction;
+
+/// What this bundle's own checks, metrics and commands ask of the membership. A service while the node belongs to a
+/// network. Thread-safe.
+public interface MembershipMonitor {
+    MembershipReport report();
+
+    List<Usage> usage();
+
+    /// Compacts all that was removed.
+    ///
+    /// @param force whether members of unknown or older versions are disregarded
+    List<StatementCompaction.Result> compact(boolean force) throws IdentityException;
+}
