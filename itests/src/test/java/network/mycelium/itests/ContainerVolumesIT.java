@@ -107,4 +107,22 @@ class ContainerVolumesIT {
         await().atMost(LONGEST).until(() -> network.containers("db", holder).isEmpty());
         network.undeploy("db");
     }
+
+    @Test
+    void a_drain_returns_when_another_node_serves_all_that_was_written() throws Exception {
+        network.nodes.getFirst().send("node", "maintenance", "30").ok();
+        Path file = Files.writeString(temp.resolve("notes.json"), """
+                {"name": "notes", "image": "busybox", "command": ["sleep", "1000000"],
+                 "volumes": [{"kind": "network", "source": "data", "target": "/data"}]}""");
+        network.deploy("--file", file.toString());
+        int holder = network.holders("notes").getFirst();
+        network.container("exec", "notes", "--", "sh", "-c", "echo last >/data/file").ok();
+        NodeProcess drained = network.nodes.get(holder);
+        assertThat(drained.send("node", "maintenance", "30").ok().out()).contains("The node is drained.");
+        assertThat(network.containers("notes", holder)).isEmpty();
+        await().atMost(LONGEST).until(() -> network.holders("notes").equals(List.of(NODES - holder)));
+        assertThat(network.container("exec", "notes", "--", "cat", "/data/file").ok().out()).contains("last");
+        drained.send("node", "maintenance", "off").ok();
+        network.undeploy("notes");
+    }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
@@ -80,6 +81,13 @@ class ServiceSporeIT {
                 assertThat(said.getString("spore")).isEqualTo("service");
                 assertThat(said.getString("says")).contains("/almanac/1.0.0 on node1 (passing)");
             });
+
+            Files.createSymbolicLink(
+                    Files.createDirectories(temp.resolve("home/.mycelium")).resolve("node"), founder.home);
+            var page = new DocumentedNodes(temp);
+            for (ConsoleBlock block : ConsoleBlock.of(ForeignPeers.checkout().resolve("docs/services.md"))) {
+                assertThat(page.run(block)).isEmpty();
+            }
 
             all.get(1).kill();
             await().atMost(SOON)

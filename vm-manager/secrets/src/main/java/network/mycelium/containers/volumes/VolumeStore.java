@@ -5,10 +5,18 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mycelium.containers.secrets.Mounts;
 import network.mycelium.containers.secrets.Tool;
 
@@ -19,21 +27,28 @@ import network.mycelium.containers.secrets.Tool;
 /// NAME/image    ext4
 /// NAME/mounted/ while it is used; the container sees mounted/data
 /// NAME/key      identifies the key of an encrypted one
+/// NAME/cache    marks the working copy of a network volume
 /// NAME/snapshot an archive of it, for whoever asked for that
 /// ```
 public final class VolumeStore {
     private static final String DATA = "data";
-    private static final String IMAGE = "image";
+    static final String IMAGE = "image";
     private static final String NEXT = "image.next";
-    private static final String MOUNTED = "mounted";
-    private static final String KEY = "key";
+    static final String MOUNTED = "mounted";
+    static final String KEY = "key";
+    static final String CACHE = "cache";
     private static final String SNAPSHOT = "snapshot";
     private static final long LEAST_BYTES = 16L << 20;
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("-yyyyMMdd-HHmmss");
+    private static final Pattern ASIDE = Pattern.compile("-\\d{8}-\\d{6}$");
 
     private final Path folder;
     private long bytes;
     /// How many use each.
     private final Map<String, Integer> used = new HashMap<>();
+
+    private final AtomicLong changes = new AtomicLong();
 
     /// @param folder in the node home
     /// @param bytes that a new volume takes at most
@@ -100,6 +115,7 @@ public final class VolumeStore {
         String features = encrypted ? "encrypt" : "^encrypt";
         Tool.run(List.of("mkfs.ext4", "-q", "-F", "-m", "0", "-O", features, next.toString()));
         Files.move(next, image, StandardCopyOption.ATOMIC_MOVE);
+        changes.incrementAndGet();
     }
 
     /// Makes an [Archive] of a volume as it is at one moment, whatever its container does. The container's writing
@@ -147,16 +163,109 @@ public final class VolumeStore {
             remove(name);
         }
         Files.move(folder.resolve(by), folder.resolve(name));
+        changes.incrementAndGet();
+    }
+
+    /// Renames a volume that nobody uses, so that the next [#open] creates an empty one.
+    ///
+    /// @return its new name
+    public synchronized String setAside(String name) throws IOException {
+        throwIfUsed(name);
+        String aside = asideName(name);
+        Files.move(folder.resolve(name), folder.resolve(aside));
+        changes.incrementAndGet();
+        return aside;
+    }
+
+    /// An unused name for a volume that is set aside now.
+    public String asideName(String name) {
+        return Stream.iterate(LocalDateTime.now(ZoneOffset.UTC), time -> time.plusSeconds(1))
+                .map(time -> name + time.format(TIME))
+                .filter(aside -> !Files.exists(folder.resolve(aside)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The name that a volume had before it was set aside; else the name itself.
+    public static String original(String name) {
+        return ASIDE.matcher(name).replaceFirst("");
+    }
+
+    /// Records whether a volume is the working copy of a network volume.
+    public synchronized void markCache(String name, boolean isCache) throws IOException {
+        Path mark = folder.resolve(name).resolve(CACHE);
+        if (isCache != Files.exists(mark)) {
+            if (!Files.deleteIfExists(mark)) {
+                Files.createFile(mark);
+            }
+            changes.incrementAndGet();
+        }
+    }
+
+    /// Enlarges a volume, also while a container uses it.
+    public synchronized void grow(String name, long size) throws IOException {
+        Path image = folder.resolve(name).resolve(IMAGE);
+        Path mounted = image.resolveSibling(MOUNTED);
+        long before = Files.size(image);
+        if (size < before) {
+            throw new IOException("The volume %s has %d bytes, and cannot shrink".formatted(name, before));
+        }
+        try (var file = new RandomAccessFile(image.toFile(), "rw")) {
+            file.setLength(size);
+        }
+        changes.incrementAndGet();
+        if (Mounts.isPoint(mounted)) {
+            String device = Tool.run(List.of("findmnt", "-n", "-o", "SOURCE", "--mountpoint", mounted.toString()));
+            Tool.run(List.of("losetup", "--set-capacity", device));
+            Tool.run(List.of("resize2fs", device));
+        } else {
+            // Exit code 1 means that e2fsck has repaired something, as after a power cut.
+            Tool.run(List.of("sh", "-c", "e2fsck -f -p \"$1\" || [ $? = 1 ]", "sh", image.toString()));
+            Tool.run(List.of("resize2fs", image.toString()));
+        }
+    }
+
+    /// Writes an unencrypted [Archive] of a volume as it is at one moment.
+    ///
+    /// @param key of a volume that is encrypted
+    /// @throws TooLargeException if a container uses it, and would wait for longer than ten seconds
+    public void export(String name, Optional<byte[]> key, Path target) throws IOException {
+        Duration longest = isUsed(name) ? Snapshot.LONGEST : Duration.ofDays(1);
+        Path data = open(name, key);
+        try {
+            Snapshot.write(data, Optional.empty(), target, longest);
+        } finally {
+            close(name);
+        }
+    }
+
+    /// Whether it is mounted.
+    public synchronized boolean isUsed(String name) throws IOException {
+        return used.containsKey(name) || Mounts.isPoint(folder.resolve(name).resolve(MOUNTED));
+    }
+
+    /// Grows whenever a volume is created, renamed, resized or removed.
+    public long changes() {
+        return changes.get();
+    }
+
+    /// Describes all volumes, without waiting for other calls.
+    public List<VolumeInfo> describe() throws IOException {
+        List<VolumeInfo> all = new ArrayList<>();
+        for (String name : names()) {
+            all.add(VolumeInfo.of(folder.resolve(name)));
+        }
+        return all;
     }
 
     private void throwIfUsed(String name) throws IOException {
-        if (used.containsKey(name) || Mounts.isPoint(folder.resolve(name).resolve(MOUNTED))) {
+        if (isUsed(name)) {
             throw new IOException("The volume %s is in use by a container".formatted(name));
         }
     }
 
     /// The names of all that there are, in their order.
-    public synchronized List<String> names() throws IOException {
+    public List<String> names() throws IOException {
         if (!Files.exists(folder)) {
             return List.of();
         }
@@ -179,6 +288,8 @@ public final class VolumeStore {
         Files.deleteIfExists(volume.resolve(SNAPSHOT));
         Files.deleteIfExists(volume.resolve(KEY));
         Files.deleteIfExists(volume.resolve(MOUNTED));
+        Files.deleteIfExists(volume.resolve(CACHE));
         Files.deleteIfExists(volume);
+        changes.incrementAndGet();
     }
 }

@@ -173,4 +173,20 @@ class VolumeStoreTest {
         store.close("plain");
         assertThatThrownBy(() -> store.open("plain", Optional.of(key))).hasMessageContaining("not encrypted");
     }
+
+    @Test
+    void a_volume_grows_and_is_set_aside_with_its_files() throws Exception {
+        Files.write(store.open("db_data", PLAIN).resolve("file"), new byte[4 << 20]);
+        store.close("db_data");
+        store.grow("db_data", 4 * BYTES);
+        assertThatThrownBy(() -> store.grow("db_data", BYTES)).hasMessageContaining("cannot shrink");
+        String aside = store.setAside("db_data");
+        assertThat(VolumeStore.original(aside)).isEqualTo("db_data");
+        VolumeInfo info = store.describe().getFirst();
+        assertThat(info.capacity()).isEqualTo(4 * BYTES);
+        assertThat(info.bytes()).isBetween(4L << 20, 8L << 20);
+        Path data = store.open(aside, PLAIN);
+        assertThat(data.resolve("file")).hasSize(4 << 20);
+        assertThat(Files.getFileStore(data).getTotalSpace()).isGreaterThan(2 * BYTES);
+    }
 }

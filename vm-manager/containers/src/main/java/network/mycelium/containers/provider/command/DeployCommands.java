@@ -2,7 +2,6 @@ package network.mycelium.containers.provider.command;
 
 import java.io.PrintStream;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.component.Directive;
@@ -11,17 +10,13 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.ImageFault;
-import network.mycelium.containers.network.Replica;
-import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.Volumes;
-import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
-import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -45,7 +40,7 @@ public final class DeployCommands implements CommandGroup {
     private final Services services;
     private final Statements statements;
     private final SealedStatements sealed;
-    private final NetworkIdentity identity;
+    private final ServiceTables tables;
 
     @Activate
     public DeployCommands(
@@ -62,7 +57,7 @@ public final class DeployCommands implements CommandGroup {
         this.services = services;
         this.statements = statements;
         this.sealed = sealed;
-        this.identity = identity;
+        this.tables = new ServiceTables(director, directing, services, identity);
     }
 
     @Override
@@ -78,7 +73,7 @@ public final class DeployCommands implements CommandGroup {
                                                 1)
                                         .with(DeploymentWords.FLAGS, DeploymentWords.VALUED),
                                 Command.of("undeploy", "DEPLOYMENT", "End a deployment on all nodes", 1, 1),
-                                Command.of("scale", "DEPLOYMENT N|all", "Say how many replicas there should be", 2, 2),
+                                Command.of("scale", "DEPLOYMENT N|all [--force]", "Say how many replicas there should be", 2, 2).flags("--force"),
                                 Command.of(
                                         "services",
                                         "[DEPLOYMENT]",
@@ -88,8 +83,8 @@ public final class DeployCommands implements CommandGroup {
                 .allow(Access.READ_ONLY, "services")
                 .usesKey("deploy", "undeploy", "scale")
                 .answers(
-                        "[service, address, ports:texts, replicas, image, revision:integer, nodes:texts] | "
-                                + "[replica, node, address:text?, serving, revision:integer]",
+                        "[service, address, ports:texts, replicas, image, revision:integer, nodes:texts, problem] | "
+                                + "[replica, node, address:text?, serving, revision:integer, problem]",
                         "services");
     }
 
@@ -99,7 +94,7 @@ public final class DeployCommands implements CommandGroup {
             case "deploy" -> deploy(a, out);
             case "undeploy" -> undeploy(a.word(0));
             case "scale" -> scale(a);
-            case "services" -> a.words().isEmpty() ? services() : replicas(a.word(0));
+            case "services" -> a.words().isEmpty() ? tables.all() : tables.replicas(a.word(0));
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
     }
@@ -127,7 +122,7 @@ public final class DeployCommands implements CommandGroup {
                     VolumeKeys.prepare(document.deployment(), sealed);
                     return directing.directive(document);
                 },
-                false);
+                a.has("--force"));
         if (statements.waits("directive", signed.key())) {
             return statements.told("directive", signed.key());
         }
@@ -189,13 +184,13 @@ public final class DeployCommands implements CommandGroup {
         director.withdraw(directive.key());
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
-                : "%s ends on all nodes.".formatted(instance);
+                : "%s ends on all nodes.%s".formatted(instance, Directing.document(directive).deployment().hasLocalVolume() ? " Its volumes stay; see `volume list`." : "");
     }
 
     private Object scale(Arguments a) throws Exception {
         Object replicas = a.word(1).equals("all") ? "all" : (Object) a.word(1, DeployCommands::number);
         Directive directive =
-                director.change(Directing.key(a.word(0)), now -> directing.scaled(a.word(0), replicas), false);
+                director.change(Directing.key(a.word(0)), now -> directing.scaled(a.word(0), replicas), a.has("--force"));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
                 : "%s gets %s."
@@ -208,52 +203,5 @@ public final class DeployCommands implements CommandGroup {
             throw new UsageException("There can be 0 to 1000 replicas, or all; not " + text + ".");
         }
         return Long.valueOf(text);
-    }
-
-    private Table services() {
-        Map<String, ServiceView> views = new LinkedHashMap<>();
-        services.all().forEach(view -> views.put(view.key(), view));
-        Table table = Table.of("service", "address", "ports", "replicas", "image", "revision", "nodes");
-        for (Directive directive : directing.all().values()) {
-            Deployment deployment = Directing.document(directive).deployment();
-            List<Replica> serving = views.containsKey(deployment.key())
-                    ? views.get(deployment.key()).replicas().stream()
-                            .filter(Replica::serving)
-                            .toList()
-                    : List.of();
-            int wanted = deployment.replicas() == Deployment.EVERYWHERE
-                    ? director.placement(directive).size()
-                    : deployment.replicas();
-            table.row(
-                    deployment.instance(),
-                    deployment.address(),
-                    deployment.ports().stream()
-                            .map(port -> port.port() + (port.protocol() == Port.Protocol.UDP ? "/udp" : ""))
-                            .toList(),
-                    serving.size() + "/" + wanted,
-                    deployment.image().replaceFirst("@sha256:.*", ""),
-                    serving.stream().mapToLong(Replica::revision).max().orElse(deployment.revision()),
-                    serving.stream().map(replica -> name(replica.node())).toList());
-        }
-        return table;
-    }
-
-    private Table replicas(String instance) {
-        Deployment deployment = Directing.document(directing.named(instance)).deployment();
-        Table table = Table.of("replica", "node", "address", "serving", "revision");
-        services.all().stream()
-                .filter(view -> view.key().equals(deployment.key()))
-                .flatMap(view -> view.replicas().stream())
-                .forEach(replica -> table.row(
-                        replica.name(),
-                        name(replica.node()),
-                        replica.address().map(address -> address.getHostAddress()),
-                        replica.serving() ? "yes" : "no",
-                        replica.revision()));
-        return table;
-    }
-
-    private String name(String node) {
-        return identity.member(PeerId.parse(node)).map(Member::name).orElse(node);
     }
 }

@@ -27,7 +27,7 @@ public final class DeploymentParts implements DesiredKind {
     private static final String IMAGE = "image";
     private static final String PORTS = "ports";
     /// What the part's own name says, and what the network chose.
-    private static final Set<String> NOT_SAID = Set.of(NAME, NAMESPACE, "address", "uid", "revision");
+    private static final Set<String> NOT_SAID = Set.of(NAME, NAMESPACE, "address", "uid", "revision", Document.IMAGE_VOLUMES);
 
     private final Director director;
     private final Directing directing;
@@ -92,6 +92,9 @@ public final class DeploymentParts implements DesiredKind {
         Optional<Map<String, Object>> before = read.map(directive -> fields(directing.standing(directive)));
         Map<String, Object> said = said(part, fields);
         before.ifPresent(old -> keepImage(said, old));
+        read.map(directive -> directing.standing(directive).fields())
+                .filter(old -> old.get(IMAGE).equals(said.get(IMAGE)) && old.containsKey(Document.IMAGE_VOLUMES))
+                .ifPresent(old -> said.put(Document.IMAGE_VOLUMES, old.get(Document.IMAGE_VOLUMES)));
         Document wanted = directing.changed(said, true);
         if (!wanted.unknown().isEmpty()) {
             String[] unknown = wanted.unknown().getFirst().split(" ", 2);

@@ -15,14 +15,14 @@ import network.mycelium.node.text.TextFile;
 /// The words after `deploy` as fields of a document.
 final class DeploymentWords {
     static final String USAGE = "[NAME] --image IMAGE|--vm IMAGE [--replicas N|all] [--port PORT[:TARGET][/udp] ...]"
-            + " [--set VARIABLE=VALUE ...] [--volume SOURCE:TARGET ...] [--config NAME ...] [--secret NAME ...]"
+            + " [--set VARIABLE=VALUE ...] [--volume SOURCE:TARGET[:ro] ...] [--config NAME ...] [--secret NAME ...]"
             + " [--memory MIB] [--processors N] [--class CLASS] [--roles R,...] [--labels K=V,...] [--spread LABEL]"
             + " [--disk GIB] [--ssh-key FILE ...] [--user-data FILE] [--ram-backup]"
             + " [--update rolling|blue-green] [--once] [--namespace NAMESPACE] [--command WORD ...] [--dry-run]"
-            + " [--wait SECONDS] | --file FILE [--dry-run] [--wait SECONDS]";
+            + " [--wait SECONDS] [--force] | --file FILE [--dry-run] [--wait SECONDS] [--force]";
     private static final String VM = "--vm";
     private static final String RAM_BACKUP = "--ram-backup";
-    static final List<String> FLAGS = List.of("--once", "--dry-run", RAM_BACKUP);
+    static final List<String> FLAGS = List.of("--once", "--force", "--dry-run", RAM_BACKUP);
     static final List<String> VALUED = List.of(
             "--image",
             VM,
@@ -190,7 +190,17 @@ final class DeploymentWords {
     /// A path is one of the node, a name is a volume that stays on it.
     private static Map<String, Object> volume(String word) {
         String[] pair = pair("--volume", word, ":");
-        return Map.of("kind", pair[0].startsWith("/") ? "host" : "local", "source", pair[0], "target", pair[1]);
+        String[] target = pair[1].split(":", 2);
+        Map<String, Object> volume = new LinkedHashMap<>();
+        volume.put("kind", pair[0].startsWith("/") ? "host" : "local");
+        volume.put("source", pair[0]);
+        volume.put("target", target[0]);
+        switch (target.length == 1 ? "rw" : target[1]) {
+            case "ro" -> volume.put("readOnly", true);
+            case "rw" -> {}
+            default -> throw new UsageException("Invalid option \"%s\" in --volume %s: expected ro or rw.".formatted(target[1], word));
+        }
+        return volume;
     }
 
     private static String[] pair(String option, String word, String between) {

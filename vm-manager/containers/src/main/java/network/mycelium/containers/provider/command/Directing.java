@@ -73,6 +73,12 @@ final class Directing {
                                         .formatted(instance, String.join(", ", all.keySet()))));
     }
 
+    /// Whether a deployment of that name runs the same image already.
+    boolean isDeployed(Deployment deployment) {
+        Directive before = all().get(deployment.instance());
+        return before != null && standing(before).deployment().image().equals(deployment.image());
+    }
+
     /// As it was signed last.
     static Document document(Directive directive) {
         return Document.parse(Directed.document(directive).orElseThrow());

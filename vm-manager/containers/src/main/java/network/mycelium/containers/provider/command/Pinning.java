@@ -17,7 +17,7 @@ record Pinning(Engine engine, Directing directing) {
     /// @throws ImageFault if nobody has the image, with where it was looked for
     Document pinned(Document document, boolean again) throws ImageFault {
         Reference reference = Reference.parse(document.deployment().image());
-        if (!again && reference.digest().isPresent()) {
+        if (!again && reference.digest().isPresent() && directing.isDeployed(document.deployment())) {
             return document;
         }
         Image image = engine.images().renew(reference, Platform.here());
@@ -25,6 +25,10 @@ record Pinning(Engine engine, Directing directing) {
         fields.put("image", image.reference().familiar());
         if (!fields.containsKey("ports")) {
             fields.put("ports", image.config().ports());
+        }
+        fields.remove(Document.IMAGE_VOLUMES);
+        if (!image.config().volumes().isEmpty() && document.deployment().machine().isEmpty()) {
+            fields.put(Document.IMAGE_VOLUMES, image.config().volumes().stream().sorted().toList());
         }
         // Another image behind the same tag is another revision.
         return directing.changed(fields, true);

@@ -1,9 +1,7 @@
 package network.mycelium.containers.provider.command;
 
 import java.io.PrintStream;
-import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -13,6 +11,7 @@ import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.run.Deployments;
 
 /// Waits until a deployment serves, and tells how far it is.
 ///
@@ -20,12 +19,15 @@ import network.mycelium.containers.network.ServiceView;
 /// @param nanos a clock, as [System#nanoTime]
 record Wait(
         Director director, Function<Deployment, Optional<ServiceView>> services, PrintStream out, LongSupplier nanos) {
-    private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long TELL = TimeUnit.SECONDS.toNanos(2);
+    /// By then reports are about the new directive, and a missing node is no passing state.
+    private static final long SETTLED = TimeUnit.SECONDS.toNanos(10);
 
     /// @throws IllegalStateException if it does not in time, with what each node says
     void until(Deployment deployment, Directive directive, int seconds) throws InterruptedException {
         long begun = nanos.getAsLong();
+        long placed = begun;
         String said = "";
         while (true) {
             long serving = serving(deployment);
@@ -35,13 +37,24 @@ record Wait(
             }
             throwIfBack(deployment, directive);
             long now = nanos.getAsLong();
+            String problems = String.join("; ", ServiceTables.problems(director, directive, director.nodes()));
+            if (now - begun > SETTLED && directive.rollout().isEmpty() && problems.contains(Deployments.CRASH_LOOP)) {
+                throw new IllegalStateException("%s does not run. %s%nIt is restarted; `container logs %s` may tell more."
+                        .formatted(deployment.instance(), problems, deployment.instance()));
+            }
+            if (director.shortfall(directive).isEmpty() || serving < Math.min(wanted, director.placement(directive).size())) {
+                placed = now;
+            } else if (now - placed > SETTLED) {
+                throw new IllegalStateException("%d of %d replicas serve. %s%nThe others start when that changes."
+                        .formatted(serving, wanted, problems));
+            }
             if (now - begun > TimeUnit.SECONDS.toNanos(seconds)) {
                 throw new IllegalStateException(
                         "After %d s %d of %d replicas serve. %s%nIt goes on; `container services %s` tells how far it is."
-                                .formatted(seconds, serving, wanted, problems(deployment), deployment.instance()));
+                                .formatted(seconds, serving, wanted, problems, deployment.instance()));
             }
             if (out != null && now - begun > TELL) {
-                said = tell(said, "  %d of %d replicas serve. %s".formatted(serving, wanted, problems(deployment)));
+                said = tell(said, "  %d of %d replicas serve. %s".formatted(serving, wanted, problems));
             }
             LockSupport.parkNanos(LOOK);
             if (Thread.interrupted()) {
@@ -84,17 +97,5 @@ record Wait(
                         .map((Directive each) -> director.placement(each).size())
                         .orElse(1)
                 : deployment.replicas();
-    }
-
-    /// As the nodes report them.
-    private String problems(Deployment deployment) {
-        Set<String> problems = new LinkedHashSet<>();
-        for (Director.NodeReport node : director.nodes()) {
-            node.components().stream()
-                    .filter(running -> running.component().equals("containers/" + deployment.instance())
-                            && !running.problem().isEmpty())
-                    .forEach(running -> problems.add(node.name() + ": " + running.problem()));
-        }
-        return String.join("; ", problems);
     }
 }

@@ -9,13 +9,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.InstanceHealth.State;
+import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.secret.Handed;
 import network.mycelium.containers.runtime.Container;
-import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.RuntimeFault;
 
 /// One deployment on this node: a thread that makes what runs what should run. Two containers of it are there while one
@@ -291,6 +291,9 @@ final class DeployedHere {
         } catch (StandsByException e) {
             health = e.health(document);
             return STAND_BY;
+        } catch (StateUnavailableException e) {
+            health = new Health(State.STARTING, e.getMessage(), document);
+            return STAND_BY;
         } catch (UnfitException e) {
             return failed(State.UNFIT, e, document);
         } catch (LinkageError e) {
@@ -368,7 +371,7 @@ final class DeployedHere {
 
     private Duration observe(Running current, String document) {
         Health found = Verdict.of(current, document);
-        current.serve(current.container().condition() == Condition.HEALTHY, replicas.directory());
+        current.serve(Verdict.isReady(current), replicas.directory());
         if (Verdict.isOver(current)) {
             // A fence that ended, or an operator of the machine: whoever should run begins anew.
             withdraw(List.of(current), Duration.ZERO);

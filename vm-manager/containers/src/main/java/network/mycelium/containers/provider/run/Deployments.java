@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.fence.Fencing;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.machine.Endophytes;
@@ -23,6 +25,7 @@ import network.mycelium.containers.provider.machine.MachineEngine;
 import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.containers.provider.ssh.LocalContainers;
+import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
@@ -39,6 +42,9 @@ import org.osgi.service.component.annotations.Reference;
         service = {Deployments.class, InstanceHealth.class, LocalContainers.class},
         immediate = true)
 public final class Deployments implements InstanceHealth, LocalContainers {
+    /// Begins the problem of a container whose program ends again and again.
+    public static final String CRASH_LOOP = "the program keeps ending: ";
+
     private static final Logger LOG = System.getLogger(Deployments.class.getName());
     /// After a restart of the node's process, what the network still wants here is claimed within that time.
     private static final long CLAIM_SECONDS = 60;
@@ -51,6 +57,8 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     private final Volumes volumes;
     private final Starter starter;
     private final Replicas replicas;
+    private final InstanceStates states;
+    private final AutoCloseable listening;
     private final Map<String, DeployedHere> all = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -60,6 +68,8 @@ public final class Deployments implements InstanceHealth, LocalContainers {
             @Reference Engine engine,
             @Reference Resources resources,
             @Reference Volumes volumes,
+            @Reference PinnedVolumes pinned,
+            @Reference InstanceStates states,
             @Reference GivenValues values,
             @Reference Fencing fencing,
             @Reference MachineEngine machines,
@@ -73,10 +83,12 @@ public final class Deployments implements InstanceHealth, LocalContainers {
         this.starter = new Starter(
                 engine,
                 claims,
-                volumes,
+                pinned,
                 values,
                 new MachineMaker(machines, endophytes, claims, instance -> Directed.named(director, instance)));
-        this.replicas = new Replicas(directory, director, engine.node());
+        this.replicas = new Replicas(directory, director, states::bindings, engine.node());
+        this.states = states;
+        this.listening = states.listen(this::rebound);
     }
 
     @Activate
@@ -119,6 +131,17 @@ public final class Deployments implements InstanceHealth, LocalContainers {
                 .filter(here -> here.running().stream()
                         .anyMatch(each -> each.container().id().equals(event.container())))
                 .forEach(DeployedHere::look);
+    }
+
+    /// Restarts the containers that an operator chose to start empty on this node.
+    private void rebound() {
+        all.forEach((instance, here) -> {
+            if (here.running().stream().anyMatch(one -> !one.isWithdrawn() && one.deployment().hasLocalVolume())
+                    && states.bindings("containers/" + instance).stream()
+                            .anyMatch(one -> one.owner().equals(engine.node()) && one.start() == StateBinding.Start.EMPTY)) {
+                here.restart(false);
+            }
+        });
     }
 
     /// Runs it from now on, or runs it so from now on.
@@ -209,7 +232,8 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     /// Ends all at once. Programs that need long for that are killed: a node has 15 seconds to stop in. Nobody can cut
     /// it short, for what containers wrote is saved at the end, by services that may go when this returns.
     @Deactivate
-    public void deactivate() {
+    public void deactivate() throws Exception {
+        listening.close();
         Unhurried.run("containers-end", this::end);
     }
 

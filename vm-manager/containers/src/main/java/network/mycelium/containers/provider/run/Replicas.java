@@ -1,11 +1,14 @@
 package network.mycelium.containers.provider.run;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.spores.service.Directory;
@@ -14,10 +17,13 @@ import network.mycelium.spores.service.Directory;
 final class Replicas {
     private final Directory directory;
     private final Director director;
+    private final Function<String, List<StateBinding>> bindings;
     private final String node;
 
+    /// @param bindings gives those of a directive's key
     /// @param node this one's peer id
-    Replicas(Directory directory, Director director, String node) {
+    Replicas(Directory directory, Director director, Function<String, List<StateBinding>> bindings, String node) {
+        this.bindings = bindings;
         this.directory = directory;
         this.director = director;
         this.node = node;
@@ -32,6 +38,10 @@ final class Replicas {
     int number(Deployment deployment) {
         if (deployment.singleton()) {
             return 1;
+        }
+        Optional<Integer> bound = bound(deployment);
+        if (bound.isPresent()) {
+            return bound.get();
         }
         Set<Integer> taken = told(deployment).stream()
                 .filter(other -> !other.node().equals(node))
@@ -53,11 +63,23 @@ final class Replicas {
                         .orElseThrow();
     }
 
+    /// A replica with a local volume keeps the number of its data.
+    private Optional<Integer> bound(Deployment deployment) {
+        if (!deployment.hasLocalVolume() || deployment.replicas() == Deployment.EVERYWHERE) {
+            return Optional.empty();
+        }
+        return bindings.apply("containers/" + deployment.instance()).stream()
+                .filter(one -> one.owner().equals(node))
+                .map(one -> one.replica() + 1)
+                .findFirst();
+    }
+
     /// Whether another node has a replica of the same number: two began at once. The one of the lower peer id keeps it.
     ///
     /// What runs once has nobody beside it, whatever is told still of a node that had it before.
     boolean isDoubled(Deployment deployment, int number) {
         return !deployment.singleton()
+                && bound(deployment).isEmpty()
                 && told(deployment).stream()
                         .anyMatch(other -> other.revision() == deployment.revision()
                                 && other.number() == number

@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.run;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
@@ -31,6 +32,9 @@ final class Running implements AutoCloseable {
     private volatile boolean withdrawn;
     /// When it may end, by `System.nanoTime`, after nobody is sent there any more.
     private long end;
+    /// Which run of the program was seen last, and since when.
+    private int run = -1;
+    private long runNanos;
 
     /// @param number which replica it is, from 1
     /// @param address on this node's bridge
@@ -58,6 +62,15 @@ final class Running implements AutoCloseable {
 
     int number() {
         return number;
+    }
+
+    /// How long the present run of its program has been observed.
+    Duration uptime() {
+        if (run != container.restarts()) {
+            run = container.restarts();
+            runNanos = System.nanoTime();
+        }
+        return Duration.ofNanos(System.nanoTime() - runNanos);
     }
 
     /// For the addresses and for people; empty once nobody is to be sent there.

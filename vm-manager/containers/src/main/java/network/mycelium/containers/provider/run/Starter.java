@@ -24,8 +24,7 @@ import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.provider.secret.Handed;
 import network.mycelium.containers.provider.volume.ElsewhereException;
 import network.mycelium.containers.provider.volume.Held;
-import network.mycelium.containers.provider.volume.NewVolumes;
-import network.mycelium.containers.provider.volume.Volumes;
+import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
@@ -39,12 +38,12 @@ final class Starter implements Maker {
 
     private final Engine engine;
     private final Claims claims;
-    private final Volumes volumes;
+    private final PinnedVolumes volumes;
     private final GivenValues values;
     private final MachineMaker machines;
     private boolean forgot;
 
-    Starter(Engine engine, Claims claims, Volumes volumes, GivenValues values, MachineMaker machines) {
+    Starter(Engine engine, Claims claims, PinnedVolumes volumes, GivenValues values, MachineMaker machines) {
         this.engine = engine;
         this.claims = claims;
         this.volumes = volumes;
@@ -68,8 +67,7 @@ final class Starter implements Maker {
                     patience.during(() -> engine.images().find(Reference.parse(deployment.image()), Platform.here()));
             Unpacked unpacked = ends.add(patience.during(() -> engine.images().unpack(image)));
             String id = Specs.id(deployment, number);
-            Held held = ends.add(patience.during(() -> hold(deployment)));
-            NewVolumes.give(deployment, held.mounts(), unpacked.layers());
+            Held held = ends.add(patience.during(() -> hold(deployment, unpacked.layers())));
             Handed handed = ends.add(values.hand(deployment, id, changed));
             Attachment place = ends.add(parts.network().attach(id));
             List<Mount> mounts = new ArrayList<>(held.mounts());
@@ -100,9 +98,9 @@ final class Starter implements Maker {
         }
     }
 
-    private Held hold(Deployment deployment) throws IOException, UnfitException {
+    private Held hold(Deployment deployment, List<Path> layers) throws IOException, UnfitException {
         try {
-            return volumes.hold(deployment);
+            return volumes.hold(deployment, layers);
         } catch (ElsewhereException e) {
             throw new UnfitException(e.getMessage(), e);
         }

@@ -1,7 +1,9 @@
 package network.mycelium.containers.provider.run;
 
+import java.time.Duration;
 import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.InstanceHealth.State;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Restart;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Container.Condition;
@@ -11,12 +13,14 @@ final class Verdict {
     /// So many restarts without ever being healthy are no bad luck any more.
     private static final int RESTARTS = 3;
 
+    private static final Duration STEADY = Duration.ofSeconds(1);
+
     private Verdict() {}
 
     /// @param document by which it runs now
     static Health of(Running running, String document) {
         Container container = running.container();
-        if (container.condition() == Condition.HEALTHY) {
+        if (isReady(running)) {
             return new Health(State.HEALTHY, "", document);
         }
         boolean ended = container.state() == Container.State.ENDED;
@@ -26,7 +30,18 @@ final class Verdict {
         // One that ended waits for its restart, which may help.
         boolean failing = container.state() == Container.State.RUNNING && container.condition() == Condition.UNHEALTHY;
         boolean failed = ended || failing || container.restarts() >= RESTARTS;
-        return new Health(failed ? State.FAILED : State.STARTING, container.fault(), document);
+        String problem = container.restarts() >= RESTARTS ? Deployments.CRASH_LOOP + container.fault() : container.fault();
+        return new Health(failed ? State.FAILED : State.STARTING, problem, document);
+    }
+
+    /// Whether it may take requests. Without a health check, a program that should always run must have run a moment.
+    static boolean isReady(Running running) {
+        Deployment deployment = running.deployment();
+        boolean isUnchecked = deployment.health().isEmpty()
+                && deployment.machine().isEmpty()
+                && deployment.restart() == Restart.ALWAYS;
+        return running.container().condition() == Condition.HEALTHY
+                && (!isUnchecked || running.uptime().compareTo(STEADY) >= 0);
     }
 
     /// Whether it ended for good, as its deployment has it.

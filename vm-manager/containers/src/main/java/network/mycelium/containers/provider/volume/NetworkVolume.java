@@ -24,13 +24,15 @@ import network.mycelium.spores.CoordinationException;
 /// @param contents gives null while the component ipfs is not there; `coordination` alike
 /// @param interval between two times that it is saved
 /// @param last takes the newest archive when its container has ended, by its name
+/// @param savers takes the saver while its container runs, by its name
 record NetworkVolume(
         String node,
         Supplier<ContentStore> contents,
         Supplier<Coordination> coordination,
         VolumeStore store,
         Supplier<Duration> interval,
-        Map<String, String> last) {
+        Map<String, String> last,
+        Map<String, VolumeSaver> savers) {
     /// @param runs whether a container uses it already, since before this process began
     Mount hold(Deployment deployment, Volume volume, Optional<byte[]> key, List<End> ends, boolean runs)
             throws IOException {
@@ -53,16 +55,36 @@ record NetworkVolume(
                 var restorer = new Restorer(name, key, store, storage);
                 claim.begin(restorer.restore(data, archives, claim.passedOver()));
             }
+            store.markCache(name, true);
             var saver = new VolumeSaver(name, data, key, store, storage, claim);
             saver.begin(interval);
             last.remove(name);
+            savers.put(name, saver);
             ends.add(() -> {
-                saver.end();
+                savers.remove(name);
+                end(saver, claim);
                 last.put(name, claim.contents().getFirst());
             });
             return new Mount(data, volume.target(), volume.readOnly(), false);
         } catch (CoordinationException e) {
             throw new IOException("The volume %s cannot be had now: %s".formatted(volume.source(), e.getMessage()), e);
+        }
+    }
+
+    /// If storage refuses the last writes, other nodes must wait for this one rather than start without them.
+    private void end(VolumeSaver saver, VolumeClaim claim) throws IOException {
+        try {
+            saver.end();
+        } catch (IOException e) {
+            // A node that stops may have stopped its storage already. Others then continue with the last save.
+            if (contents.get() != null) {
+                try {
+                    claim.unsaved(node);
+                } catch (IOException again) {
+                    e.addSuppressed(again);
+                }
+            }
+            throw e;
         }
     }
 }

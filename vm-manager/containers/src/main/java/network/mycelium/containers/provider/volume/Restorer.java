@@ -5,9 +5,6 @@ import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +22,6 @@ record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<Con
     private static final Logger LOG = System.getLogger(Restorer.class.getName());
     /// No document can name a volume so.
     private static final String NEXT = "~next";
-
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("-yyyyMMdd-HHmmss");
 
     /// @param data what this node has of it
     /// @param archives the newest first
@@ -89,14 +84,14 @@ record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<Con
 
     private void replace(Path data, boolean isAlone) throws IOException {
         Optional<String> aside = isAlone || new OwnArchives(data).hasChanged()
-                ? Optional.of(name + LocalDateTime.now(ZoneOffset.UTC).format(TIME))
+                ? Optional.of(store.asideName(name))
                 : Optional.empty();
         store.close(name);
         store.replace(name, name + NEXT, aside);
         store.open(name, key);
         aside.ifPresent(there -> LOG.log(
                 Level.WARNING,
-                "Another node has gone on with {0}. What was written to it here last, and no other node has, is in the volume {1}; `container volume remove {1}` deletes it",
+                "Another node has gone on with {0}. What was written to it here last, and no other node has, is in the volume {1}; `volume remove {1}` deletes it",
                 name,
                 there));
     }

@@ -56,13 +56,18 @@ public final class VolumeKeys {
         if (!volume.encrypted()) {
             return Optional.empty();
         }
+        return Optional.of(key(deployment.instance(), volume.source(), sealed));
+    }
+
+    /// The key of an encrypted volume, which outlives its deployment.
+    static byte[] key(String instance, String source, SealedStatements sealed) throws IOException {
         try {
-            byte[] secret = sealed.read(SealedStatements.SECRET, name(deployment));
+            byte[] secret = sealed.read(SealedStatements.SECRET, PREFIX + instance);
             var mac = Mac.getInstance("HmacSHA512");
             mac.init(new SecretKeySpec(secret, "HmacSHA512"));
-            return Optional.of(mac.doFinal(volume.source().getBytes(StandardCharsets.UTF_8)));
+            return mac.doFinal(source.getBytes(StandardCharsets.UTF_8));
         } catch (IdentityException e) {
-            throw new IOException("The volume %s has no key here: %s".formatted(volume.source(), e.getMessage()), e);
+            throw new IOException("The volume %s has no key here: %s".formatted(source, e.getMessage()), e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Every JDK has HmacSHA512", e);
         }

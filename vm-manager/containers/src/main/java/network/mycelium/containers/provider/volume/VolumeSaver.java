@@ -31,6 +31,8 @@ final class VolumeSaver {
     private final VolumeClaim claim;
     private final OwnArchives own;
     private Thread thread;
+    /// Why the last save failed; empty if it did not.
+    private volatile String problem = "";
 
     /// @param data the volume's, open in the store
     VolumeSaver(
@@ -64,7 +66,6 @@ final class VolumeSaver {
 
     private void run(Supplier<Duration> interval) {
         var rests = new Rests();
-        String problem = "";
         try {
             while (true) {
                 Thread.sleep(rests.next(interval.get()));
@@ -90,6 +91,10 @@ final class VolumeSaver {
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "{0} is not written to any more", name);
         }
+    }
+
+    String problem() {
+        return problem;
     }
 
     /// Saves all of it: nobody writes to it any more.

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.mycelium.containers.core.Deployment;
@@ -67,6 +68,8 @@ public final class Volumes {
     private final Supplier<String> node;
     /// The archives of volumes of the network that ended here, by the volumes' names.
     private final Map<String, String> last = new ConcurrentHashMap<>();
+
+    private final Map<String, VolumeSaver> savers = new ConcurrentHashMap<>();
 
     private volatile Duration interval;
 
@@ -161,6 +164,7 @@ public final class Volumes {
                 String name = deployment.instance() + "_" + volume.source();
                 Path folder = open(name, VolumeKeys.key(deployment, volume, sealed));
                 held.ends.add(() -> store.close(name));
+                store.markCache(name, false);
                 yield new Mount(folder, volume.target(), volume.readOnly(), false);
             }
             case NETWORK -> {
@@ -168,7 +172,7 @@ public final class Volumes {
                     yield folders.hold(contents, volume, held.ends);
                 }
                 var network =
-                        new NetworkVolume(node.get(), () -> contents, () -> coordination, store, () -> interval, last);
+                        new NetworkVolume(node.get(), () -> contents, () -> coordination, store, () -> interval, last, savers);
                 yield network.hold(deployment, volume, VolumeKeys.key(deployment, volume, sealed), held.ends, runs);
             }
         };
@@ -220,13 +224,16 @@ public final class Volumes {
         });
     }
 
-    /// Volumes of this node, used or not.
-    List<String> names() throws IOException {
-        return store.names();
+    VolumeStore store() {
+        return store;
     }
 
-    void remove(String name) throws IOException {
-        store.remove(name);
+    /// Why network volumes are not being saved, by their names.
+    Map<String, String> unsaved() {
+        Map<String, String> problems = new TreeMap<>();
+        savers.forEach((name, saver) -> problems.put(name, saver.problem()));
+        problems.values().removeIf(String::isEmpty);
+        return problems;
     }
 
     /// Something that ends the use of a volume.

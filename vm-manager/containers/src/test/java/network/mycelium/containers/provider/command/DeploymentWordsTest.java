@@ -72,4 +72,15 @@ class DeploymentWordsTest {
         assertThat(deployment("--file", file.toString()).name()).isEqualTo("app");
         assertThatThrownBy(() -> deployment("other", "--file", file.toString())).isInstanceOf(UsageException.class);
     }
+
+    @Test
+    void a_volume_is_read_only_with_ro_and_other_options_are_refused() throws IOException {
+        assertThat(deployment("--image", "a", "--volume", "d:/data:ro", "--volume", "e:/more:rw").volumes())
+                .containsExactly(
+                        new Volume(Volume.Kind.LOCAL, "d", "/data", true, false),
+                        new Volume(Volume.Kind.LOCAL, "e", "/more", false, false));
+        assertThatThrownBy(() -> deployment("--image", "a", "--volume", "d:/data:z"))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining("expected ro or rw");
+    }
 }

@@ -24,6 +24,7 @@ import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.run.Deployments;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,10 +37,15 @@ class WaitTest {
 
     private final List<Replica> replicas = new ArrayList<>();
     private final List<Running> running = new ArrayList<>();
+    private final List<String> shortfall = new ArrayList<>();
     private final ByteArrayOutputStream told = new ByteArrayOutputStream();
     private final Director director = Fakes.of(
             Director.class,
             Map.of(
+                    "shortfall",
+                    given -> shortfall,
+                    "placement",
+                    given -> List.of("A"),
                     "directives",
                     given -> List.of(),
                     "nodes",
@@ -85,5 +91,20 @@ class WaitTest {
                 .hasMessageContaining("After 3 s 1 of 2 replicas serve. oak: there is no room")
                 .hasMessageContaining("`container services web`");
         assertThat(told.toString(StandardCharsets.UTF_8)).startsWith("  1 of 2 replicas serve. oak: there is no room");
+    }
+
+    @Test
+    void it_ends_early_when_replicas_have_no_node() {
+        replicas.add(Replica.elsewhere("web-1", "A", 1));
+        shortfall.add("1 of 2 replicas have no node: each node runs at most one");
+        assertThatThrownBy(() -> until(directing.directive(document), 300))
+                .hasMessageStartingWith("1 of 2 replicas serve. 1 of 2 replicas have no node: each node runs at most one");
+    }
+
+    @Test
+    void it_ends_early_when_the_program_keeps_ending() {
+        running.add(new Running("containers/web", "", "FAILED", Deployments.CRASH_LOOP + "exit code 1"));
+        assertThatThrownBy(() -> until(directing.directive(document), 300))
+                .hasMessageStartingWith("web does not run. oak: the program keeps ending: exit code 1");
     }
 }

@@ -103,7 +103,7 @@ class DeployedHereTest {
 
     private void begin(String document) {
         var directory = answering(Directory.class, given -> new Told((Service) given[0]));
-        var replicas = new Replicas(directory, answering(Director.class, given -> null), "this");
+        var replicas = new Replicas(directory, answering(Director.class, given -> null), key -> List.of(), "this");
         web = new DeployedHere("web", document, null, maker, replicas, () -> {});
         web.start();
     }

@@ -51,6 +51,7 @@ class ReplicasTest {
         return new Replicas(
                 answering(Directory.class, Map.of("find", told)),
                 answering(Director.class, Map.of("directives", List.of(directive), "placement", placed)),
+                key -> List.of(),
                 node);
     }
 

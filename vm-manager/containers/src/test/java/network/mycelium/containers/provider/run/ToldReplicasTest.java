@@ -65,6 +65,7 @@ class ToldReplicasTest {
         return new Replicas(
                 directory(nodes.get(node)),
                 Fakes.of(Director.class, Map.of("directives", given -> List.of())),
+                key -> List.of(),
                 nodes.get(node).toString());
     }
 

@@ -184,7 +184,7 @@ class NetworkVolumeTest {
 
     /// What the first node had, and nobody else, is not deleted.
     private Path setAside() throws IOException {
-        String aside = one.names().stream()
+        String aside = one.store().names().stream()
                 .filter(name -> !name.equals("db_data"))
                 .findFirst()
                 .orElseThrow();
@@ -267,7 +267,7 @@ class NetworkVolumeTest {
         all.getFirst().up = false;
         assertThatThrownBy(() -> other.hold(DEPLOYMENT)).hasMessageContaining("Nobody has");
         assertThat(all.getLast().own).containsKey("/ipfs/" + old);
-        assertThat(other.names()).containsExactly("db_data");
+        assertThat(other.store().names()).containsExactly("db_data");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.containers.secrets.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,19 @@ class NewVolumesTest {
         Path other = Files.createDirectories(folder.resolve("other/data"));
         Files.setAttribute(other, "unix:uid", 7);
         Files.createSymbolicLink(folder.resolve("gone/var"), folder.resolve("other"));
-        assertThat(owner()).isEqualTo(101);
+        assertThat(owner()).isEqualTo(0);
+    }
+
+    @Test
+    void a_new_volume_gets_the_files_of_all_layers_with_their_owners() throws IOException {
+        Files.setAttribute(Files.writeString(image.resolve("seed"), "lower"), "unix:uid", 103);
+        Files.writeString(image.resolve("deleted"), "lower");
+        Path upper = Files.createDirectories(folder.resolve("upper/var/data"));
+        Files.writeString(upper.resolve("more"), "upper");
+        Tool.run(List.of("mknod", upper.resolve("deleted").toString(), "c", "0", "0"));
+        owner();
+        assertThat(volume.toFile().list()).containsExactlyInAnyOrder("seed", "more");
+        assertThat(Files.getAttribute(volume.resolve("seed"), "unix:uid")).isEqualTo(103);
+        assertThat(volume.resolveSibling("seed")).doesNotExist();
     }
 }

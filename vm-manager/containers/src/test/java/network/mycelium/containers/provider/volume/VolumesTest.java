@@ -81,7 +81,7 @@ class VolumesTest {
         try (Held held = volumes.hold(deployment)) {
             assertThat(held.mounts().getFirst().source().resolve("file")).hasContent("1");
         }
-        assertThat(volumes.names()).containsExactly("db_data");
-        volumes.remove("db_data");
+        assertThat(volumes.store().names()).containsExactly("db_data");
+        volumes.store().remove("db_data");
     }
 }

@@ -18,6 +18,8 @@ import network.mycelium.node.command.JsonText;
 public final class Document {
     /// As UTF-8; it travels in a directive.
     public static final int MAX_BYTES = 15 << 10;
+    /// The field with the paths that the image declares as volumes.
+    public static final String IMAGE_VOLUMES = "imageVolumes";
 
     private final Map<String, Object> fields;
     private final Deployment deployment;

@@ -1,5 +1,8 @@
 package network.mycelium.containers.core.document;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,38 @@ final class FileReader {
     private FileReader() {}
 
     static List<Volume> volumes(Fields fields) {
+        List<Volume> volumes = new ArrayList<>(declared(fields));
+        for (String path : fields.texts(Document.IMAGE_VOLUMES, DeploymentReader.MOST_ITEMS)) {
+            String target = normalized(path);
+            if (!target.equals("/") && volumes.stream().noneMatch(one -> normalized(one.target()).equals(target))) {
+                volumes.add(new Volume(Kind.LOCAL, sourceOf(target), target, false, false));
+            }
+        }
+        return List.copyOf(volumes);
+    }
+
+    /// Images may declare relative paths, and paths that end in a slash.
+    private static String normalized(String path) {
+        Deque<String> names = new ArrayDeque<>();
+        for (String name : path.split("/", -1)) {
+            if (name.equals("..")) {
+                names.pollLast();
+            } else if (!name.isEmpty() && !name.equals(".")) {
+                names.add(name);
+            }
+        }
+        return "/" + String.join("/", names);
+    }
+
+    /// The name of the volume that a path of the image gets: `image-var-lib-db` for `/var/lib/db`.
+    private static String sourceOf(String target) {
+        String name = "image" + target.replaceAll("[^A-Za-z0-9]", "-");
+        return target.matches("[A-Za-z0-9/]{1,58}")
+                ? name
+                : "%.54s-%08x".formatted(name, target.hashCode());
+    }
+
+    private static List<Volume> declared(Fields fields) {
         return fields.objects(
                 "volumes",
                 DeploymentReader.MOST_ITEMS,

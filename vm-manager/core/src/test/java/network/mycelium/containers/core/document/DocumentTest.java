@@ -12,6 +12,7 @@ import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Port.Protocol;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,5 +172,15 @@ class DocumentTest {
             }
         }
         assertThat(documents).isPositive();
+    }
+
+    @Test
+    void a_path_that_the_image_declares_gets_a_volume_unless_one_is_mounted_there() {
+        Deployment deployment = Document.parse("""
+                {"name": "db", "image": "a", "security": {"readOnly": true}, "volumes": [{"target": "/tmp"}],
+                 "imageVolumes": ["/tmp/", "var/lib/db", "/var/lib-db"]}""").deployment();
+        assertThat(deployment.volumes()).extracting(Volume::target).containsExactly("/tmp", "/var/lib/db", "/var/lib-db");
+        assertThat(deployment.volumes()).extracting(Volume::source).contains("image-var-lib-db").doesNotHaveDuplicates();
+        assertThat(deployment.hasLocalVolume()).isTrue();
     }
 }

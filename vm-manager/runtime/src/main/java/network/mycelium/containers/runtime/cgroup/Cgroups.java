@@ -1,5 +1,6 @@
 package network.mycelium.containers.runtime.cgroup;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 /// Groups are named as runc is told them, from the root: `/mycelium/web`.
 public final class Cgroups {
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
+    private static final String SWAP = "memory.swap.max";
 
     /// @param controllers empty for version 2
     private record Tree(Path folder, Set<String> controllers) {}
@@ -76,7 +78,17 @@ public final class Cgroups {
 
     /// Whether programs can be kept from using the disk as memory.
     public boolean limitsSwap() {
-        return !unified && Files.exists(folder("memory", "/").resolve("memory.memsw.limit_in_bytes"));
+        Path root = folder("memory", "/");
+        if (!unified) {
+            return Files.exists(root.resolve("memory.memsw.limit_in_bytes"));
+        }
+        // The root has the file only inside a cgroup namespace.
+        return Files.exists(root.resolve(SWAP)) || hasGroupWith(root, SWAP);
+    }
+
+    private static boolean hasGroupWith(Path root, String file) {
+        File[] groups = root.toFile().listFiles(File::isDirectory);
+        return groups != null && Arrays.stream(groups).anyMatch(group -> new File(group, file).exists());
     }
 
     /// Removes a group from all trees. Those that have processes or further groups stay.

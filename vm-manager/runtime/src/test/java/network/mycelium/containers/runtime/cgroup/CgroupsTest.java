@@ -47,4 +47,13 @@ class CgroupsTest {
         assertEquals(4096, Cgroups.number(current, ""));
         assertEquals(0, Cgroups.number(folder.resolve("gone"), ""));
     }
+
+    @Test
+    void version_2_limits_swap_where_the_kernel_accounts_for_it(@TempDir Path root) throws Exception {
+        Cgroups cgroups = Cgroups.of(List.of(SECOND.replace("/sys/fs/cgroup", root.toString())));
+        Path group = Files.createDirectory(root.resolve("system.slice"));
+        assertFalse(cgroups.limitsSwap());
+        Files.createFile(group.resolve("memory.swap.max"));
+        assertTrue(cgroups.limitsSwap());
+    }
 }

@@ -1,0 +1,231 @@
+package network.mycelium.containers.provider.volume;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.StateBinding;
+import network.mycelium.component.state.StateCopy;
+import network.mycelium.component.state.StateCopy.Use;
+import network.mycelium.component.state.StateHolder;
+import network.mycelium.component.state.StateUnavailableException;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.volumes.VolumeInfo;
+import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.node.command.Sizes;
+import network.mycelium.node.health.HealthCheck;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/// Reports this node's volumes to the director, and mounts local volumes only where the current data is. Thread-safe.
+@Component(
+        service = {PinnedVolumes.class, StateHolder.class, HealthCheck.class},
+        immediate = true)
+public final class PinnedVolumes implements StateHolder, HealthCheck {
+    static final String KIND = "volume";
+
+    private static final Logger LOG = System.getLogger(PinnedVolumes.class.getName());
+    private static final Duration FRESH = Duration.ofSeconds(3);
+    /// A volume is nearly full when its files leave less than this part of its capacity.
+    private static final int FULL_PART = 10;
+
+    private record Listing(List<StateCopy> copies, long changes, long atNanos) {}
+
+    private final Volumes volumes;
+    private final InstanceStates states;
+    private final Director director;
+    /// Why deployments do not start although this node owns their data, by their names.
+    private final Map<String, String> missing = new ConcurrentSkipListMap<>();
+    private volatile Listing listing = new Listing(List.of(), -1, 0);
+
+    @Activate
+    public PinnedVolumes(@Reference Volumes volumes, @Reference InstanceStates states, @Reference Director director) {
+        this.volumes = volumes;
+        this.states = states;
+        this.director = director;
+    }
+
+    /// Mounts the volumes for a new container.
+    ///
+    /// @param layers of its image, the lowest first
+    /// @throws StateUnavailableException if this node does not have the current data
+    public Held hold(Deployment deployment, List<Path> layers) throws IOException {
+        String key = Directed.COMPONENT + "/" + deployment.instance();
+        if (deployment.hasLocalVolume()) {
+            prepare(deployment, states.acquire(key).start());
+        }
+        Held held = volumes.hold(deployment);
+        boolean done = false;
+        try {
+            NewVolumes.give(deployment, held.mounts(), layers);
+            if (deployment.hasLocalVolume()) {
+                states.commit(key);
+            }
+            done = true;
+            return held;
+        } finally {
+            if (!done) {
+                held.close();
+            }
+        }
+    }
+
+    /// See [Volumes#adopt].
+    public Held adopt(Deployment deployment) throws IOException {
+        return volumes.adopt(deployment);
+    }
+
+    private void prepare(Deployment deployment, StateBinding.Start start) throws IOException {
+        String instance = deployment.instance();
+        List<VolumeName> own = volumes.store().names().stream()
+                .flatMap(name -> VolumeName.parse(name).stream())
+                .filter(name -> name.instance().equals(instance))
+                .filter(name -> name.in(deployment).isPresent() || VolumeStore.original(name.source()).equals(name.source()))
+                .toList();
+        missing.remove(instance);
+        if (start == StateBinding.Start.EXISTING && own.isEmpty()) {
+            String problem = "its volumes are missing on the node that should have them";
+            missing.put(instance, problem);
+            throw new StateUnavailableException(problem);
+        }
+        if (start != StateBinding.Start.EMPTY) {
+            return;
+        }
+        for (VolumeName name : own) {
+            if (name.in(deployment).filter(one -> one.kind() == Volume.Kind.LOCAL).isPresent()) {
+                String aside = volumes.store().setAside(name.toString());
+                LOG.log(Level.WARNING, "{0} starts empty, as an operator chose; its old data is in {1}", name, aside);
+            }
+        }
+    }
+
+    /// The deployment of that name, also if it is scaled to 0.
+    Optional<Deployment> deployed(String instance) {
+        return director.directives().stream()
+                .filter(one -> one.instance().equals(instance))
+                .flatMap(one -> deployment(one).stream())
+                .findFirst();
+    }
+
+    private static Optional<Deployment> deployment(Directive directive) {
+        try {
+            return Directed.document(directive).map(text -> Document.parse(text).deployment());
+        } catch (IllegalArgumentException e) {
+            LOG.log(Level.DEBUG, "{0} cannot be read: {1}", directive.key(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String component() {
+        return Directed.COMPONENT;
+    }
+
+    @Override
+    public boolean isStateful(Directive directive) {
+        return deployment(directive).filter(Deployment::hasLocalVolume).isPresent();
+    }
+
+    @Override
+    public List<StateCopy> copies() {
+        Listing last = listing;
+        long changes = volumes.store().changes();
+        if (changes == last.changes && System.nanoTime() - last.atNanos < FRESH.toNanos()) {
+            return last.copies;
+        }
+        try {
+            listing = new Listing(list(), changes, System.nanoTime());
+        } catch (IOException e) {
+            // As while a volume is renamed. The health check reports a lasting failure.
+            LOG.log(Level.DEBUG, "the volumes are listed again in a moment", e);
+        }
+        return listing.copies;
+    }
+
+    private List<StateCopy> list() throws IOException {
+        List<VolumeInfo> all = volumes.store().describe();
+        Map<String, Directive> directives = new HashMap<>();
+        if (!all.isEmpty()) {
+            director.directives().forEach(one -> directives.put(one.key(), one));
+        }
+        List<StateCopy> copies = new ArrayList<>();
+        for (VolumeInfo info : all) {
+            VolumeName.parse(info.name())
+                    .ifPresent(name -> copies.add(new StateCopy(
+                            name.key(),
+                            KIND,
+                            info.name(),
+                            info.bytes(),
+                            info.capacity(),
+                            info.modified(),
+                            use(name, info, Optional.ofNullable(directives.get(name.key()))))));
+        }
+        return List.copyOf(copies);
+    }
+
+    private static Use use(VolumeName name, VolumeInfo info, Optional<Directive> directive) {
+        Optional<Deployment> deployment = directive.flatMap(PinnedVolumes::deployment);
+        if (deployment.isPresent()) {
+            return name.in(deployment.get())
+                    .map(volume -> volume.kind() == Volume.Kind.LOCAL ? Use.PRIMARY : Use.CACHE)
+                    .orElse(Use.RETAINED);
+        }
+        if (!VolumeStore.original(info.name()).equals(info.name())) {
+            return Use.RETAINED;
+        }
+        return info.cache() ? Use.CACHE : Use.PRIMARY;
+    }
+
+    @Override
+    public String name() {
+        return "volumes";
+    }
+
+    @Override
+    public Finding look() throws IOException {
+        List<Problem> problems = new ArrayList<>();
+        missing.keySet().removeIf(instance -> !isPlacedHere(instance));
+        missing.forEach((instance, why) -> problems.add(new Problem(
+                "%s does not start: %s".formatted(instance, why),
+                "restore them with `volume import`, or run `volume choose %s NODE`".formatted(instance))));
+        volumes.unsaved()
+                .forEach((name, why) -> problems.add(new Problem(
+                        "the latest writes to %s are on this node only: %s".formatted(name, why),
+                        "free disk space for `ipfs`, or make the volume smaller")));
+        List<StateCopy> copies = list();
+        copies.stream()
+                .filter(one -> one.use() != Use.RETAINED && isFull(one))
+                .forEach(one -> problems.add(new Problem(
+                        "%s is nearly full: %s of %s"
+                                .formatted(one.name(), Sizes.text(one.bytes()), Sizes.text(one.capacity())),
+                        "run `volume grow %s SIZE`".formatted(one.name()))));
+        return new Finding("%d on this node".formatted(copies.size()), problems);
+    }
+
+    private static boolean isFull(StateCopy copy) {
+        return copy.capacity() - copy.bytes() < copy.capacity() / FULL_PART;
+    }
+
+    private boolean isPlacedHere(String instance) {
+        try {
+            return states.acquire(Directed.COMPONENT + "/" + instance).start() == StateBinding.Start.EXISTING;
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "{0} does not belong here any more: {1}", instance, e.getMessage());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package network.mycelium.containers.provider.volume;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.mycelium.containers.secrets.Tool;
+import network.mycelium.containers.volumes.Archive;
+import network.mycelium.containers.volumes.TooLargeException;
+import network.mycelium.containers.volumes.VolumeInfo;
+import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.files.AtomicFiles;
+import network.mycelium.identity.SealedStatements;
+
+/// Exports volumes to tar files, and imports them.
+record VolumeArchives(VolumeStore store, SealedStatements sealed) {
+    /// No document can name a volume so.
+    private static final String INCOMING = "~import";
+
+    private Optional<byte[]> key(VolumeName name, boolean encrypted) throws IOException {
+        return encrypted
+                ? Optional.of(VolumeKeys.key(name.instance(), VolumeStore.original(name.source()), sealed))
+                : Optional.empty();
+    }
+
+    /// The file is not encrypted, and only its owner can read it.
+    void export(VolumeName name, boolean encrypted, Path file) throws IOException {
+        Optional<byte[]> key = key(name, encrypted);
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(file + " exists. Remove it, or name another file.");
+        }
+        Path directory = file.toAbsolutePath().getParent();
+        if (!Files.isDirectory(directory)) {
+            throw new IOException("There is no directory " + directory);
+        }
+        Path partial = Files.createTempFile(directory, name.toString(), ".part");
+        try {
+            store.export(name.toString(), key, partial);
+            Tool.run(List.of("sync", partial.toString()));
+            AtomicFiles.move(partial, file);
+        } catch (TooLargeException e) {
+            throw new IOException("%s is too large to export while it is in use. Stop its container first.".formatted(name), e);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    /// The volume appears when all of the file is in it.
+    ///
+    /// @param old the volume that has the name now
+    /// @return the name under which that is kept
+    Optional<String> load(VolumeName name, boolean encrypted, Optional<VolumeInfo> old, Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("There is no file " + file);
+        }
+        Optional<byte[]> key = key(name, encrypted);
+        String incoming = name + INCOMING;
+        store.remove(incoming);
+        boolean done = false;
+        try {
+            store.open(incoming, key);
+            store.close(incoming);
+            long needed = Math.max(old.map(VolumeInfo::capacity).orElse(0L), 2 * Files.size(file));
+            if (store.describe().stream().anyMatch(one -> one.name().equals(incoming) && one.capacity() < needed)) {
+                store.grow(incoming, needed);
+            }
+            Path data = store.open(incoming, key);
+            try (InputStream archive = Files.newInputStream(file)) {
+                Archive.into(data, archive, Optional.empty());
+            } catch (IOException e) {
+                throw new IOException("%s was not imported; it must be an uncompressed tar file: %s".formatted(file, e.getMessage()), e);
+            } finally {
+                store.close(incoming);
+            }
+            Optional<String> aside = old.map(one -> store.asideName(one.name()));
+            store.replace(name.toString(), incoming, aside);
+            done = true;
+            return aside;
+        } finally {
+            if (!done) {
+                store.remove(incoming);
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package network.mycelium.containers.provider.volume;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.provider.serve.Directed;
+
+/// The name of a volume on a node: `DEPLOYMENT_SOURCE`. Names of deployments have no underscore.
+record VolumeName(String instance, String source) {
+    private static final Pattern FORM = Pattern.compile("([a-z0-9][a-z0-9.-]*)_([A-Za-z0-9][A-Za-z0-9._-]*)");
+
+    /// Empty for other names, such as that of a volume that is being restored.
+    static Optional<VolumeName> parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        return parts.matches() ? Optional.of(new VolumeName(parts.group(1), parts.group(2))) : Optional.empty();
+    }
+
+    /// The key of its deployment's directive.
+    String key() {
+        return Directed.COMPONENT + "/" + instance;
+    }
+
+    /// How a deployment mounts it; empty if it does not.
+    Optional<Volume> in(Deployment deployment) {
+        return deployment.volumes().stream()
+                .filter(one -> one.source().equals(source) && one.kind() != Volume.Kind.HOST)
+                .findFirst();
+    }
+
+    @Override
+    public String toString() {
+        return instance + "_" + source;
+    }
+}
