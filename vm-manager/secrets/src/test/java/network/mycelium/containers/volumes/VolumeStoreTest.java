@@ -184,7 +184,7 @@ class VolumeStoreTest {
         assertThat(VolumeStore.original(aside)).isEqualTo("db_data");
         VolumeInfo info = store.describe().getFirst();
         assertThat(info.capacity()).isEqualTo(4 * BYTES);
-        assertThat(info.bytes()).isBetween(4L << 20, 8L << 20);
+        assertThat(info.bytes()).isBetween(4L << 20, BYTES);
         Path data = store.open(aside, PLAIN);
         assertThat(data.resolve("file")).hasSize(4 << 20);
         assertThat(Files.getFileStore(data).getTotalSpace()).isGreaterThan(2 * BYTES);
