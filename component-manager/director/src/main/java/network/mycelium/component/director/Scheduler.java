@@ -130,7 +130,7 @@ final class Scheduler {
         if (!decision.course().isEmpty()) {
             courses.put(directive.component(), decision.course());
         }
-        boolean mayBegin = hasHeard && (view.settled() || directive.concernsAll());
+        boolean mayBegin = hasHeard && (view.settled() || (directive.concernsAll() && !decision.isProvisional()));
         if (directive.count() == Directive.ON_DEMAND) {
             return mayBegin ? Optional.of(Assignment.by(directive, Assignment.Mode.ON_DEMAND)) : Optional.empty();
         }

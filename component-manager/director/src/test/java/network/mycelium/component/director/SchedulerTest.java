@@ -68,6 +68,17 @@ class SchedulerTest {
     }
 
     @Test
+    void a_node_that_restarts_in_a_rollout_keeps_its_version_until_it_is_settled() {
+        Directive rolledOut = Members.directive(
+                "core", "2.0.0", Directive.ALL, 2, new Rollout("1.0.0", 1, 50, 1, 0, false, Members.ids(SELF, 2)));
+        settled = false;
+        assertThat(decide(rolledOut).wanted()).extracting(Assignment::mode).containsExactly(Mode.KEEP);
+
+        settled = true;
+        assertThat(decide(rolledOut).wanted()).extracting(Assignment::spec).containsExactly("core@2.0.0");
+    }
+
+    @Test
     void one_that_cannot_be_worked_out_is_told_keeps_what_runs_and_stops_no_other() {
         // A codec never gives such a one; whatever else may break, breaks alone.
         var poison = Members.directive(

@@ -29,6 +29,7 @@ import network.mycelium.component.director.member.NodeState;
 /// thread at a time, but for [#waves].
 public final class Rollouts {
     private static final Logger LOG = System.getLogger(Rollouts.class.getName());
+    private static final String UNSETTLED = "this node has not heard the network since it started";
 
     /// Where a node keeps what it must remember; on the disk when it returns.
     public interface Keeper {
@@ -37,7 +38,12 @@ public final class Rollouts {
 
     /// @param directive what to run now: the directive's versions, or those before
     /// @param course why not the directive's versions, or empty
-    public record Decision(Directive directive, String course) {}
+    public record Decision(Directive directive, String course) {
+        /// Whether the node has only just started: it may already run the new version, and must not go back yet.
+        public boolean isProvisional() {
+            return course.equals(UNSETTLED);
+        }
+    }
 
     private final Keeper keeper;
     private final long boot;
@@ -194,7 +200,7 @@ public final class Rollouts {
     private Decision go(
             Directive directive, Directive back, RolloutState state, RolloutProgress progress, NetworkView view) {
         if (!view.settled()) {
-            return new Decision(back, "this node has not heard the network since it started");
+            return new Decision(back, UNSETTLED);
         }
         if (directive.rollout().orElseThrow().paused()) {
             return new Decision(back, "paused");
