@@ -2,6 +2,8 @@ package network.mycelium.component;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// What directives say of components on this node beside that they run: their settings, and that they run once. It is
@@ -59,4 +61,13 @@ public interface DirectedComponents {
 
     /// Ends that. What is still loaded starts again.
     void allow(String component);
+
+    /// Updates the components of an earlier distribution to the installed one, as far as the network allows that.
+    /// Health reports the others. Blocks while it updates, and returns at once if nothing is left to do.
+    ///
+    /// @param directed for a component's name, the versions that the network wants, as in a [Directive]; empty
+    ///     while that is not known
+    default void upgradeBundled(Function<String, Optional<String>> directed) {
+        // A manager without a distribution has nothing to upgrade.
+    }
 }

@@ -108,6 +108,11 @@ public interface RepositoryIndex {
     /// Bundles whose symbolic name or component name contains the text, newest version first.
     List<BundleRef> search(String text);
 
+    /// The bundles that come with the installed distribution, newest version first. No other source is read.
+    default List<BundleRef> bundled() {
+        return List.of();
+    }
+
     /// The component's name that a bundle provides (`mycelium.component`), if it does.
     Optional<String> componentOf(BundleRef bundle);
 

@@ -103,6 +103,15 @@ record Assignment(
         return all;
     }
 
+    /// The versions that are wanted of a component, or "" for any. Empty while it must stay as it is.
+    static Optional<String> versions(List<Assignment> wanted, String component) {
+        Optional<Assignment> own =
+                wanted.stream().filter(one -> one.component().equals(component)).findFirst();
+        return own.isEmpty()
+                ? Optional.of("")
+                : own.filter(one -> one.mode() != Mode.KEEP).map(Assignment::versions);
+    }
+
     /// What the component manager is asked for.
     String spec() {
         return versions.isEmpty() ? component : component + "@" + versions;

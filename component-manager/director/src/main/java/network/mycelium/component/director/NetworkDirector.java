@@ -202,6 +202,9 @@ public final class NetworkDirector implements Director {
         news.look(all.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         Optional<Instant> maintained = maintenance.until();
         applier.apply(outcome, part.terms(), maintained.isPresent());
+        if (phase.isSettled() && maintained.isEmpty()) {
+            directedComponents.upgradeBundled(component -> Assignment.versions(outcome.wanted(), component));
+        }
         report(own, maintained);
     }
 

@@ -3,6 +3,7 @@ package network.mycelium.component.provider;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import network.mycelium.component.Change;
@@ -74,6 +76,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     private final Changes changes;
     private final Care care;
     private final Directed directed;
+    private final BundledComponents bundled;
     private final Supervisor supervisor;
     private final BundleListener stopped = this::bundleChanged;
     /// Waits for leases in place of those who may not.
@@ -101,7 +104,8 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 millis(ManagerConfig::stop_patience_millis));
         this.preparation = new Preparation(fetcher, installed);
         var readiness = new Readiness(context, installed);
-        var journal = Journal.open(Path.of(context.getProperty("mycelium.home"), "state", "components.journal"));
+        Path state = Path.of(context.getProperty("mycelium.home"), "state");
+        var journal = Journal.open(state.resolve("components.journal"));
         var runner = new ChangeRunner(
                 context,
                 store,
@@ -112,6 +116,9 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 events,
                 millis(ManagerConfig::ready_timeout_millis));
         this.changes = new Changes(new Planner(index, store, installed), runner, journal, runtimes, events);
+        this.bundled = new BundledComponents(index, changes);
+        store.retain("components", List.copyOf(changes.set().bundles().keySet()));
+        bundled.upgradeAtBoot(installed, fetcher, Files.exists(state.resolve("network/genesis")));
         this.care = new Care(context, changes, runner, fetcher, installed, readiness, System::currentTimeMillis);
         this.directed = new Directed(context, configurations, changes, installed, fetcher, store);
         directed.holdBack();
@@ -127,6 +134,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     @Activate
     void activate() {
         context.addBundleListener(stopped);
+        bundled.activate(context);
         supervisor.start();
     }
 
@@ -164,6 +172,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     void deactivate() {
         context.removeBundleListener(stopped);
         asked.shutdownNow();
+        bundled.deactivate();
         supervisor.close();
         care.close();
         directed.close();
@@ -363,6 +372,11 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     @Override
     public void hold(List<Terms> all) throws ComponentException {
         directed.hold(all);
+    }
+
+    @Override
+    public void upgradeBundled(Function<String, Optional<String>> versions) {
+        bundled.upgrade(versions);
     }
 
     @Override

@@ -80,6 +80,7 @@ final class Workbench implements AutoCloseable {
         config.put("felix.cm.pm", "memory");
         config.put("felix.cache.locking", "false");
         config.put("mycelium.home", home.toString());
+        config.put("mycelium.dist", home.resolve("dist").toString());
         this.framework = ServiceLoader.load(FrameworkFactory.class)
                 .findFirst()
                 .orElseThrow()

@@ -6,10 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.ComponentException;
@@ -84,6 +86,11 @@ public final class DirectedInstances implements DirectedComponents {
         return held().stream()
                 .filter(one -> !isInstance(one.component()) && !one.component().endsWith(POLICY))
                 .toList();
+    }
+
+    @Override
+    public void upgradeBundled(Function<String, Optional<String>> directed) {
+        components.upgradeBundled(directed);
     }
 
     @Override

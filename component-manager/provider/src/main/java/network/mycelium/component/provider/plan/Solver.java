@@ -151,8 +151,12 @@ final class Solver {
     }
 
     private static String exactly(Resource bundle) {
-        return "%1$s;filter:=\"(&(%1$s=%2$s)(version=%3$s))\""
-                .formatted(Resources.IDENTITY, Resources.name(bundle), Resources.version(bundle));
+        return exactly(Resources.name(bundle), Resources.version(bundle).toString());
+    }
+
+    /// A requirement for one version of a bundle.
+    static String exactly(String name, String version) {
+        return "%1$s;filter:=\"(&(%1$s=%2$s)(version=%3$s))\"".formatted(Resources.IDENTITY, name, version);
     }
 
     private void check(Solution solution, Set<Resource> running) throws Unresolvable {

@@ -236,6 +236,17 @@ public final class IndexRegistry implements RepositoryIndex {
     }
 
     @Override
+    public List<BundleRef> bundled() {
+        Optional<TrustedSource> source = sources.builtIn();
+        // Without the lock for reading, which a slow source may hold.
+        source.filter(own -> !held.containsKey(own.location())).ifPresent(this::readMissing);
+        return source.map(own -> held.get(own.location()))
+                .map(Held::index)
+                .map(index -> new IndexCatalog(List.of(index)).search(""))
+                .orElse(List.of());
+    }
+
+    @Override
     public Optional<String> componentOf(BundleRef bundle) {
         return catalog().componentOf(bundle);
     }

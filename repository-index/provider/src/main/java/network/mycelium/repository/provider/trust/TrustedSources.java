@@ -81,6 +81,11 @@ public final class TrustedSources {
         return Optional.ofNullable(sources.get(location));
     }
 
+    /// The distribution's own source.
+    public synchronized Optional<TrustedSource> builtIn() {
+        return builtIn.map(sources::get);
+    }
+
     /// Whether there are others than the distribution's own.
     public synchronized boolean hasAdded() {
         return sources.keySet().stream().anyMatch(location -> !isBuiltIn(location));
