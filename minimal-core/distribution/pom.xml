@@ -11,7 +11,7 @@
   <properties>
     <stage>${project.build.directory}/stage</stage>
     <!-- Files outside of this module that it is built from. -->
-    <incremental.inputs>../../mycelium</incremental.inputs>
+    <incremental.inputs>../../mycelium ../../scripts/build-id</incremental.inputs>
     <dist>${project.build.directory}/mycelium</dist>
   </properties>
   <dependencies>
@@ -257,6 +257,7 @@
                 <argument>${maven.multiModuleProjectDirectory}/mycelium</argument>
                 <argument>${project.basedir}/src/main/dist/jvm.options</argument>
                 <argument>${project.version}</argument>
+                <argument>${maven.multiModuleProjectDirectory}/scripts/build-id</argument>
               </arguments>
             </configuration>
           </execution>

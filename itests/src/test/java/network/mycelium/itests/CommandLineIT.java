@@ -79,7 +79,7 @@ class CommandLineIT {
         Result distribution = run(Core.dist().resolve("mycelium"), "--version");
 
         assertThat(checkout.exit()).isZero();
-        assertThat(checkout.output()).matches("mycelium [0-9]+\\.[0-9]+\\.[0-9]+\n");
+        assertThat(checkout.output()).matches("mycelium [0-9]+\\.[0-9]+\\.[0-9]+ \\(build [0-9a-z-]+\\)\n");
         assertThat(distribution).isEqualTo(checkout);
     }
 }

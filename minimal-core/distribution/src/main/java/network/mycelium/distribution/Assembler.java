@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.launcher.CoreManifest;
+import network.mycelium.launcher.HomeFormat;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.provider.publish.ReleaseKey;
 import network.mycelium.repository.provider.publish.RepositoryPublisher;
@@ -20,7 +21,8 @@ import network.mycelium.repository.provider.publish.RepositoryPublisher;
 public final class Assembler {
     private Assembler() {}
 
-    /// @param args staged jars, target folder, the `mycelium` script, `jvm.options`, the version
+    /// @param args staged jars, target folder, the `mycelium` script, `jvm.options`, the version, the script
+    ///     that names the build
     public static void main(String[] args) throws IOException, GeneralSecurityException, RepositoryException {
         Path stage = Path.of(args[0]);
         Path dist = Path.of(args[1]);
@@ -28,6 +30,8 @@ public final class Assembler {
         copy(stage.resolve("lib"), dist.resolve("lib"));
         copy(stage.resolve("core"), dist.resolve("core"));
         name(dist, args[4]);
+        Files.writeString(dist.resolve(HomeFormat.FILE), HomeFormat.CURRENT + "\n");
+        Files.write(dist.resolve("core/00-core/build"), output(args[5]));
         try (Stream<Path> jars = Files.walk(dist.resolve("core"))) {
             for (Path jar : jars.filter(file -> file.getFileName().toString().matches("(h2|libp2p)-[0-9].*"))
                     .toList()) {
@@ -53,6 +57,17 @@ public final class Assembler {
         var signer = ReleaseKey.read(key);
         CoreManifest.write(dist, signer::sign, signer.publicKey());
         CoreArchive.write(dist, args[4], key, dist.resolveSibling("network.mycelium.core-" + args[4] + ".jar"));
+    }
+
+    private static byte[] output(String script) throws IOException {
+        Process process = new ProcessBuilder(script)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        byte[] output = process.getInputStream().readAllBytes();
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException("%s failed with exit code %d".formatted(script, process.exitValue()));
+        }
+        return output;
     }
 
     /// Says which version a core is.

@@ -18,12 +18,13 @@ import network.mycelium.files.AtomicFiles;
 /// step is one atomic rename, so that a power cut leaves the old core or the new one.
 ///
 /// Files in `state/`: `core-next` what shall be tried, `core-trying` what is on trial, `core-current` what came up
-/// (with the version of the distribution at that time: another distribution is the operator's word, and counts),
+/// (with version and build of the distribution at that time: another distribution is the operator's word, and counts),
 /// `core-rejected` what did not, a line a version with the reason, the newest last. `run/restart`: whoever writes it
 /// and stops the framework has the node start
 /// anew, in the same process.
 final class CoreChoice {
     static final String VERSION_FILE = "core/00-core/version";
+    static final String BUILD_FILE = "core/00-core/build";
     /// Old ones that failed are forgotten: by then there are newer to be tried.
     private static final int MAX_REJECTED = 32;
 
@@ -69,7 +70,7 @@ final class CoreChoice {
         Optional<String> current = read("core-current");
         if (current.isPresent()
                 && Files.isDirectory(folder(current.get()))
-                && line("core-current", 1).equals(version(dist))) {
+                && line("core-current", 1).equals(release(dist))) {
             return folder(current.get());
         }
         return dist;
@@ -88,7 +89,7 @@ final class CoreChoice {
     /// The core on trial has come up.
     void confirm() throws IOException {
         String version = trial.orElseThrow();
-        write("core-current", version + "\n" + version(dist) + "\n");
+        write("core-current", version + "\n" + release(dist) + "\n");
         AtomicFiles.delete(state("core-trying"));
         trial = Optional.empty();
         NodeLog.launcher().log(Level.INFO, "core {0} has come up", version);
@@ -125,6 +126,16 @@ final class CoreChoice {
     static String version(Path core) throws IOException {
         Path file = core.resolve(VERSION_FILE);
         return Files.exists(file) ? Files.readString(file).strip() : "";
+    }
+
+    /// The commit that a core was built from; empty for cores of format 2.
+    static String build(Path core) throws IOException {
+        Path file = core.resolve(BUILD_FILE);
+        return Files.exists(file) ? Files.readString(file).strip() : "";
+    }
+
+    private static String release(Path core) throws IOException {
+        return (version(core) + " " + build(core)).strip();
     }
 
     private void removeOthers(String version) throws IOException {

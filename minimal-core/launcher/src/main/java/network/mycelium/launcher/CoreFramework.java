@@ -279,6 +279,8 @@ final class CoreFramework {
     private Map<String, String> identity() throws IOException {
         return Map.of(
                 "mycelium.core.version", CoreChoice.version(core),
+                "mycelium.core.build", CoreChoice.build(core),
+                "mycelium.format", Integer.toString(HomeFormat.of(options.dist())),
                 "mycelium.start", Long.toString(began.toEpochMilli()));
     }
 

@@ -37,6 +37,7 @@ public final class NodeLauncher {
 
     private static int runNode(Options options) throws LaunchException, IOException {
         try (var home = NodeHome.open(options.home())) {
+            HomeFormat.checkHome(home.dir());
             var choice = new CoreChoice(home.dir(), options.dist());
             int exit;
             do {
@@ -55,6 +56,7 @@ public final class NodeLauncher {
         // Always: the launcher, the framework and the key of the built-in repository are of the distribution.
         CoreManifest.Verified distribution = CoreManifest.verify(options.dist(), trusted.manifests());
         trusted.check(distribution, options.acceptCore());
+        HomeFormat.mark(home.dir());
         Path core = choice.choose();
         try {
             CoreManifest.Verified verified = distribution;
@@ -62,6 +64,7 @@ public final class NodeLauncher {
                 distribution.bundles().await();
                 verified = CoreManifest.verify(core, trusted.manifests());
                 trusted.check(verified, false);
+                HomeFormat.checkCore(core, options.dist());
             }
             return new CoreFramework(options, home, core, choice, verified.bundles()).run();
         } catch (LaunchException e) {

@@ -118,6 +118,16 @@ class CoreChoiceTest {
     }
 
     @Test
+    void so_does_another_build_of_the_same_version() throws IOException {
+        offer("2.0.0");
+        CoreChoice choice = choice();
+        chosen(choice);
+        choice.confirm();
+        Files.writeString(dist.resolve(CoreChoice.BUILD_FILE), "0123abcd\n");
+        assertThat(chosen(choice())).isEqualTo("1.0.0");
+    }
+
+    @Test
     void a_core_that_is_no_longer_what_it_was_gives_way_to_the_distributions() throws IOException {
         offer("2.0.0");
         CoreChoice choice = choice();

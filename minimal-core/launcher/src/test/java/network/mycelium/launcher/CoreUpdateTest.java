@@ -93,6 +93,17 @@ class CoreUpdateTest {
     }
 
     @Test
+    void a_core_of_another_format_is_refused_before_anything_is_written() throws Exception {
+        for (String version : new String[] {"1.0.0", "2.0.0"}) {
+            assertThatThrownBy(() -> load(version, Map.of("core/00-core/format", "3\n")))
+                    .rootCause()
+                    .hasMessageContaining("has format 3, and this node's distribution has format 2");
+        }
+        assertThat(home.resolve("cores")).doesNotExist();
+        assertThat(home.resolve("state")).isEmptyDirectory();
+    }
+
+    @Test
     void another_core_is_put_beside_the_one_that_runs_and_the_framework_ends() throws Exception {
         Files.createDirectories(home.resolve("cores/2.0.0/core"));
         Files.writeString(home.resolve("cores/2.0.0/core/left"), "of a power cut");

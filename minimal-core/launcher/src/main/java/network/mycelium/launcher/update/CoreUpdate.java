@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
@@ -30,6 +31,7 @@ public final class CoreUpdate implements BundleActivator {
     @Override
     public void start(BundleContext context) throws Exception {
         String version = context.getBundle().getVersion().toString();
+        checkFormat(context, version);
         String running = context.getProperty("mycelium.core.version");
         if (version.equals(running) || isBooting(context) && isLoaded(context, running)) {
             return;
@@ -48,6 +50,24 @@ public final class CoreUpdate implements BundleActivator {
         unpack(context, home.resolve("cores"), version);
         AtomicFiles.write(home.resolve("state/core-next"), version + "\n");
         Thread.ofPlatform().daemon().name("core-update").start(() -> leave(context));
+    }
+
+    /// The launcher and the bundled components come with the distribution, so a core cannot change the format. This
+    /// check is here because launchers of format 2 have none; neither they nor their cores state a format.
+    private static void checkFormat(BundleContext context, String version) throws IOException {
+        String own = "2";
+        URL stated = context.getBundle().getEntry("core/00-core/format");
+        if (stated != null) {
+            try (InputStream in = stated.openStream()) {
+                own = new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip();
+            }
+        }
+        String node = Objects.requireNonNullElse(context.getProperty("mycelium.format"), "2");
+        if (!own.equals(node)) {
+            throw new IllegalStateException(
+                    "core %s has format %s, and this node's distribution has format %s. Nothing was changed. Upgrade the distribution instead"
+                            .formatted(version, own, node));
+        }
     }
 
     /// What starts then was loaded before, and is no order to change the core.

@@ -36,6 +36,9 @@ public final class NetworkReports implements CommandGroup {
     /// What nodes report of roll-outs, beside what they run; see the director.
     private static final List<String> ABOUT_ROLLOUTS = List.of("REJECTED", "HALTED");
 
+    /// The status line that has a column of its own. Nodes of format 2 do not report it.
+    private static final String BUILD = "build";
+
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile Director director;
@@ -60,7 +63,7 @@ public final class NetworkReports implements CommandGroup {
                 .answers("[component, wanted, node, runs, difference]", "status")
                 .answers(
                         "[node, peer, alive:flag, roles:texts, maintenance:time?, components:texts, "
-                                + "status:texts, not understood:texts]",
+                                + "status:texts, not understood:texts, build]",
                         "nodes")
                 .answers(
                         "[component, versions, on, once, settings:texts, roles:texts, labels:texts, "
@@ -163,8 +166,8 @@ public final class NetworkReports implements CommandGroup {
     }
 
     private Object nodes() {
-        Table table =
-                Table.of("node", "peer", "alive", "roles", "maintenance", "components", "status", "not understood");
+        Table table = Table.of(
+                "node", "peer", "alive", "build", "roles", "maintenance", "components", "status", "not understood");
         Director all = NetworkIdentity.needed(director);
         List<Director.Ignored> ignored = all.ignored();
         for (Director.NodeReport node : all.nodes()) {
@@ -172,10 +175,12 @@ public final class NetworkReports implements CommandGroup {
                     node.name(),
                     node.peer(),
                     node.alive(),
+                    node.status().getOrDefault(BUILD, "unknown"),
                     node.roles().stream().sorted().toList(),
                     node.maintenance(),
                     components(node),
                     node.status().entrySet().stream()
+                            .filter(line -> !line.getKey().equals(BUILD))
                             .map(line -> line.getKey() + ": " + line.getValue())
                             .sorted()
                             .toList(),
