@@ -2,6 +2,7 @@ package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aQute.bnd.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// What other bundles are compiled against does not change without a word. `bnd/baseline/` has a listing of each
-/// exported package; a change asks for a higher version of the package and for a new listing, which
-/// `-Dapi.record=true` writes. What counts as a break is bnd's judgement, as for semantic versions in OSGi.
+/// Bundles that were compiled against a release work with every later one. `bnd/baseline/` has a listing of each
+/// exported
+/// package. An addition requires a higher minor version and a new listing, which `-Dapi.record=true` writes. What bnd
+/// judges a break fails whatever the version, and is never recorded.
 @Tag("core")
 @Tag("smoke")
 class ApiBaselineIT {
@@ -32,19 +34,18 @@ class ApiBaselineIT {
             String complaint = listing.isEmpty()
                     ? current.name() + " has no listing in bnd/baseline"
                     : current.complaint(ExportedPackage.parse(listing));
-            if (!complaint.isEmpty()) {
+            if (Boolean.getBoolean("api.record") && (complaint.isEmpty() || listing.isEmpty())) {
+                Files.writeString(file, current.text());
+            } else if (!complaint.isEmpty()) {
                 complaints.add(complaint);
             } else if (!listing.equals(current.text())) {
                 complaints.add(current.name() + " has a version that fits, but its listing is older");
-            }
-            if (Boolean.getBoolean("api.record") && (complaint.isEmpty() || listing.isEmpty())) {
-                Files.writeString(file, current.text());
             }
         }
         for (Path file : listings()) {
             String name = file.getFileName().toString().replaceFirst("\\.txt$", "");
             if (!exported.containsKey(name)) {
-                complaints.add(name + " is exported no more: delete " + file.getFileName());
+                complaints.add(name + " is no longer exported, and bundles import it: export it again");
             }
         }
         assertThat(complaints)
@@ -53,7 +54,7 @@ class ApiBaselineIT {
     }
 
     @Test
-    void a_removed_method_asks_for_a_major_version_and_an_added_one_for_a_minor() throws Exception {
+    void a_removed_method_fails_whatever_the_version_and_an_added_one_asks_for_a_minor() throws Exception {
         ExportedPackage current = exported().get("network.mycelium.storage");
         assertThat(current.complaint(current)).isEmpty();
 
@@ -68,10 +69,12 @@ class ApiBaselineIT {
         }
         ExportedPackage without = ExportedPackage.parse(String.join("\n", lines) + "\n");
 
-        assertThat(without.complaint(current))
-                .contains("MAJOR")
-                .contains("2.0.0")
-                .contains("METHOD");
+        for (Version version : List.of(current.version(), new Version(2, 0, 0))) {
+            assertThat(new ExportedPackage(current.name(), version, without.tree()).complaint(current))
+                    .contains("which no version permits", "REMOVED METHOD");
+        }
+        assertThat(new ExportedPackage(current.name(), new Version(2, 0, 0), current.tree()).complaint(current))
+                .contains("must keep major version 1");
         assertThat(current.complaint(without)).containsPattern("MINOR change, version 1\\.[1-9]\\d*\\.0 at least");
     }
 
@@ -84,7 +87,8 @@ class ApiBaselineIT {
 
     private static List<Path> listings() throws IOException {
         try (Stream<Path> files = Files.list(LISTINGS)) {
-            return files.filter(file -> file.toString().endsWith(".txt")).toList();
+            return files.filter(file -> file.getFileName().toString().matches("network\\..*\\.txt"))
+                    .toList();
         }
     }
 

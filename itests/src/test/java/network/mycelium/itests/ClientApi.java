@@ -146,6 +146,10 @@ record ClientApi(SortedMap<String, String> lines) {
         return lacks;
     }
 
+    static boolean isAccess(String what) {
+        return LEVELS.contains(what);
+    }
+
     /// Whether whoever gave what was asked for gives what is asked for now: as many words, and enough access.
     private static boolean isWider(String now, String before) {
         Matcher taken = RANGE.matcher(now);

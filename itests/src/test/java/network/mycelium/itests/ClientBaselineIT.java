@@ -28,19 +28,24 @@ import org.json.JSONObject;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/// Programs that were written for a node go on with the next two minor versions. `bnd/baseline/clients/` has what each
-/// minor version offered them: what is new passes, what is gone or is something else fails. `-Dapi.record=true` writes
-/// the record of this version anew.
+/// Programs that were written for a release work with every later one. `bnd/baseline` has what was ever offered to
+/// them:
+/// what is new passes, and what is gone or changed fails, whatever the version. `-Dapi.record=true` adds what is new.
 @Tag("core")
 @Tag("smoke")
 class ClientBaselineIT {
-    private static final Path RECORDS = ForeignPeers.checkout().resolve("bnd/baseline/clients");
-    private static final int KEPT_FOR = 2;
+    private static final Path BASELINES = ForeignPeers.checkout().resolve("bnd/baseline");
+    private static final Path STRICTER = BASELINES.resolve("stricter-access.txt");
+    private static final Baseline HTTP = new Baseline(BASELINES.resolve("clients/http.txt"), STRICTER);
+    private static final Baseline NODE = new Baseline(BASELINES.resolve("clients/node.txt"), STRICTER);
+    private static final boolean RECORD = Boolean.getBoolean("api.record");
     private static final Pattern GROUP = Pattern.compile(
             "(?s)provide interface=\"" + Pattern.quote(CommandLister.GROUP) + "\".*?implementation class=\"([^\"]+)\"");
 
     private static ClientApi offered;
+    private static ClientApi interfaces;
 
     /// As a node would describe it that has all components: its commands are asked what they are.
     @BeforeAll
@@ -62,6 +67,7 @@ class ClientBaselineIT {
                     commands.add(((CommandGroup) CommandLister.unconstructed(loader.loadClass(group))).commands());
                 }
             }
+            interfaces = NodeInterfaces.of(ForeignPeers.checkout(), jars, commands);
             offered = ClientApi.of(new JSONObject(described(loader, commands)));
             // Those that are for the node's own shell are in no description of its API.
             commands.forEach(list -> list.commands().stream()
@@ -103,46 +109,53 @@ class ClientBaselineIT {
         return (String) describe.invoke(openApi.newInstance(routes.newInstance(), "0"), commands);
     }
 
-    private static int[] version() throws IOException {
-        String[] parts = Files.readString(Core.dist().resolve("core/00-core/version"))
-                .strip()
-                .split("\\.");
-        return new int[] {Integer.parseInt(parts[0]), Integer.parseInt(parts[1])};
-    }
-
-    private static Path record(int major, int minor) {
-        return RECORDS.resolve("%d.%d.txt".formatted(major, minor));
-    }
-
-    /// What this version was recorded to offer.
+    /// What the HTTP API was recorded to offer.
     static ClientApi recorded() throws IOException {
-        int[] version = version();
-        return ClientApi.parse(Files.readString(record(version[0], version[1])));
+        return ClientApi.parse(Files.readString(HTTP.file()));
     }
 
     @Test
-    void programs_for_the_last_two_minor_versions_find_all_that_they_know() throws Exception {
+    void no_route_and_no_json_field_is_gone() throws Exception {
         assertThat(offered.lines())
                 .hasSizeGreaterThan(500)
                 .containsEntry("GET /component/list", "read-only")
                 .containsEntry("GET /component/list 200[].name", "string")
                 .containsKeys("GET /ipfs/stat", "GET /container/services", "GET /events");
-        int[] version = version();
-        if (Boolean.getBoolean("api.record")) {
-            Files.createDirectories(RECORDS);
-            Files.writeString(record(version[0], version[1]), offered.text());
-        }
-        assertThat(record(version[0], version[1]))
-                .as("write what this version offers with -Dapi.record=true")
-                .exists();
-        for (int minor = Math.max(0, version[1] - KEPT_FOR); minor <= version[1]; minor++) {
-            Path file = record(version[0], minor);
-            if (Files.exists(file)) {
-                assertThat(offered.lacks(ClientApi.parse(Files.readString(file))))
-                        .as("programs for %d.%d rely on that (CONTRIBUTING.md, Clients)", version[0], minor)
-                        .isEmpty();
-            }
-        }
+        assertThat(HTTP.check(offered, RECORD))
+                .as("programs rely on these: keep them, if need be as aliases")
+                .isEmpty();
+    }
+
+    @Test
+    void no_command_option_setting_protocol_or_method_of_the_test_kit_is_gone() throws Exception {
+        assertThat(interfaces.lines())
+                .containsEntry("command node backup --passphrase-file", "option")
+                .containsEntry("command ipfs pin ls", "word")
+                .containsEntry("script restore", "command")
+                .containsEntry("component ipfs", "bundled")
+                .containsEntry("setting network.mycelium.component.director patience.seconds", "Integer")
+                .containsEntry("protocol /mycelium/blobs/1.0.0", "spoken")
+                .containsEntry("message mycelium.repository.v1.BlobRequest 2", "uint64")
+                .containsEntry("kit NodeProcess.kill()", "void");
+        assertThat(NODE.check(interfaces, RECORD))
+                .as("scripts, settings files and other nodes rely on these: keep them, if need be as aliases")
+                .isEmpty();
+    }
+
+    @Test
+    void recording_adds_entries_and_drops_none(@TempDir Path temp) throws Exception {
+        String before = "GET /a: read-only\nGET /a ?old: boolean\n";
+        var baseline = new Baseline(
+                Files.writeString(temp.resolve("baseline"), before),
+                Files.writeString(temp.resolve("stricter"), "# A reason.\nGET /a: full\nGET /a ?old: full\n"));
+
+        assertThat(baseline.check(ClientApi.parse("GET /a: read-only\nGET /a ?new: boolean"), true))
+                .containsExactly("GET /a ?old: boolean is gone");
+        assertThat(baseline.file()).hasContent(before);
+
+        String after = "GET /a: full\nGET /a ?new: boolean\nGET /a ?old: boolean\n";
+        assertThat(baseline.check(ClientApi.parse(after), true)).isEmpty();
+        assertThat(baseline.file()).hasContent(after);
     }
 
     @Test

@@ -54,18 +54,23 @@ record ExportedPackage(String name, Version version, Tree.Data tree) {
     String complaint(ExportedPackage before) throws Exception {
         var differ = new DiffPluginImpl();
         Diff diff = differ.deserialize(tree).diff(differ.deserialize(before.tree));
-        Version least = switch (diff.getDelta()) {
-            case MAJOR, REMOVED -> new Version(before.version.getMajor() + 1, 0, 0);
-            case MINOR, ADDED -> new Version(before.version.getMajor(), before.version.getMinor() + 1, 0);
-            default -> before.version;
-        };
-        if (version.compareTo(least) >= 0) {
-            return "";
-        }
         List<String> changes = new ArrayList<>();
         changes(diff, "", changes);
-        return "%s %s is a %s change, version %s at least: %s"
-                .formatted(name, version, diff.getDelta(), least, String.join("; ", changes));
+        if (diff.getDelta() == Delta.MAJOR || diff.getDelta() == Delta.REMOVED) {
+            return "%s breaks bundles that were compiled against it, which no version permits: %s"
+                    .formatted(name, String.join("; ", changes));
+        }
+        if (version.getMajor() != before.version.getMajor()) {
+            return "%s %s must keep major version %d: bundles import no other"
+                    .formatted(name, version, before.version.getMajor());
+        }
+        Version least = diff.getDelta() == Delta.MINOR || diff.getDelta() == Delta.ADDED
+                ? new Version(before.version.getMajor(), before.version.getMinor() + 1, 0)
+                : before.version;
+        return version.compareTo(least) >= 0
+                ? ""
+                : "%s %s is a %s change, version %s at least: %s"
+                        .formatted(name, version, diff.getDelta(), least, String.join("; ", changes));
     }
 
     private static void changes(Diff diff, String path, List<String> changes) {
