@@ -33,7 +33,7 @@ import org.json.JSONObject;
 final class DocumentedNodes implements AutoCloseable {
     private static final Pattern UP = Pattern.compile("mycelium (?:--home (\\S+) )?up");
     private static final Pattern OF_THE_MACHINE =
-            Pattern.compile("(?<=[ >])/(var/backups|etc/mycelium|media/stick|safe|usb)");
+            Pattern.compile("(?<=[ >])/(var/backups|etc/mycelium|opt/mycelium|media/stick|safe|usb)");
 
     private final Path scratch;
     private final Path dist;
@@ -48,7 +48,7 @@ final class DocumentedNodes implements AutoCloseable {
         this(scratch, Core.dist(), Map.of());
     }
 
-    private DocumentedNodes(Path scratch, Path dist, Map<String, String> variables) throws IOException {
+    DocumentedNodes(Path scratch, Path dist, Map<String, String> variables) throws IOException {
         this.scratch = scratch;
         this.dist = dist;
         this.variables = variables;
