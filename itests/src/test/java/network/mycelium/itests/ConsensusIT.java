@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
+import org.json.JSONArray;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +49,7 @@ class ConsensusIT {
 
     private static void awaitVotes(List<NodeProcess> validators) {
         for (NodeProcess node : validators) {
-            await().atMost(SOON).until(() -> node.send("bft", "status").out().contains("votes"));
+            await().atMost(SOON).until(() -> node.send("bft", "status").out().matches("(?s).*this node +votes.*"));
         }
     }
 
@@ -164,5 +166,60 @@ class ConsensusIT {
         assertThat(rows(founder, "network", "members"))
                 .anyMatch(row -> row.getString("name").equals("node3")
                         && row.getString("state").equals("revoked"));
+    }
+
+    @Test
+    void a_validator_that_cannot_vote_is_named_by_the_rule_by_status_and_by_health() throws Exception {
+        List<NodeProcess> all = network.network(4);
+        NodeProcess founder = all.getFirst();
+        NodeProcess last = all.getLast();
+        for (NodeProcess node : all.subList(0, 3)) {
+            node.send("component", "load", "bft").ok();
+        }
+        assertThat(problems(founder)).as("without validators").isEmpty();
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(founder.send(
+                                        "network",
+                                        "charter",
+                                        "rule",
+                                        "directive",
+                                        "quorum",
+                                        "--validators",
+                                        VALIDATORS,
+                                        "--preview")
+                                .ok()
+                                .out())
+                        .contains("Warning: node3 cannot vote without the component bft", "`network order`"));
+        network.amend(all, "rule", "directive", "quorum", "--validators", VALIDATORS);
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(problems(founder))
+                        .containsExactly("validator node3 does not run the component bft in this epoch"));
+
+        last.send("component", "load", "bft").ok();
+        awaitVotes(all);
+        await().atMost(SOON).untilAsserted(() -> assertThat(problems(founder)).isEmpty());
+
+        last.terminate();
+        Files.move(last.home.resolve("data/stores/network.mycelium.bft"), temp.resolve("lost"));
+        NodeProcess wiped = network.node("node3");
+        for (NodeProcess node : List.of(wiped, founder)) {
+            await().atMost(SOON)
+                    .untilAsserted(
+                            () -> assertThat(problems(node)).containsExactly("validator node3 lost its journal"));
+        }
+        assertThat(founder.send("bft", "status").ok().out()).contains("validator node3 lost its journal");
+    }
+
+    /// Those of the health check `validators`.
+    private static List<String> problems(NodeProcess node) throws Exception {
+        List<String> problems = new ArrayList<>();
+        for (Object each : new JSONArray(node.send("node", "health", "--json").out())) {
+            if (each instanceof JSONObject row
+                    && row.getString("check").equals("validators")
+                    && !row.getBoolean("well")) {
+                problems.add(row.getString("problem"));
+            }
+        }
+        return problems;
     }
 }

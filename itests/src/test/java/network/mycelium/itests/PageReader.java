@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 
 /// Somebody who gives the commands of pages as they stand there, and looks whether they print what is shown. In
 /// capitals stands what an earlier command printed: `TICKET`, `ADDRESS`, `PEER`, `PUBLISHER`, `NUMBER`, `SERVICE`,
-/// `REVISION`, `HASH`.
+/// `REVISION`, `HASH`, `VOTE`.
 final class PageReader {
     private static final Duration LOOK = Duration.ofMillis(200);
     /// What may be asked again until it says what is shown.
     private static final Pattern LOOKS = Pattern.compile(
-            ".*\\b(status|list|info|members|directives|outcomes|nodes|charter|peers|roles|health|why|answer|greet|services|history|log|curl|stat|managers|proposals|fallen)\\b.*");
+            ".*\\b(status|list|info|members|directives|outcomes|nodes|charter|peers|roles|health|why|answer|greet|services|history|log|curl|stat|managers|proposals|fallen|votes|refused|decisions|policies|bft validators)\\b.*");
     private static final Map<String, Pattern> PRINTED = new LinkedHashMap<>();
 
     static {
@@ -29,6 +29,7 @@ final class PageReader {
         PRINTED.put("NUMBER", Pattern.compile("(?<=, number )\\w+"));
         PRINTED.put("SERVICE", Pattern.compile("10\\.96\\.\\d+\\.\\d+"));
         PRINTED.put("HASH", Pattern.compile("(?<=^Charter \\d{1,4} \\()\\w+"));
+        PRINTED.put("VOTE", Pattern.compile("^[0-9a-f]{12}(?=  )"));
         PRINTED.put("REVISION", Pattern.compile("(?<=^revision  )\\d+"));
     }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +19,8 @@ import network.mycelium.bft.core.ledger.Outcome.Code;
 import network.mycelium.bft.provider.decision.Accuser;
 import network.mycelium.bft.provider.decision.Judge;
 import network.mycelium.bft.provider.decision.Lies;
+import network.mycelium.bft.provider.decision.OpenVotes;
+import network.mycelium.bft.provider.decision.RefusalLog;
 import network.mycelium.bft.provider.decision.Reliance;
 import network.mycelium.bft.provider.decision.VoteReports;
 import network.mycelium.bft.provider.epoch.EpochLogs;
@@ -63,10 +64,13 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
     private final Charters charters;
     private final Judge judge;
     private final Lies lies;
+    private final RefusalLog refusals;
+    private final Quorum quorum;
     private final Accuser accuser;
     private final VoteReports reports;
     private final boolean excludesLiars;
     private final Engine engine;
+    private volatile OpenVotes lastVotes;
 
     // Not needed to decide anything.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -88,6 +92,8 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
             @Reference StoreAdmin admin)
             throws IOException {
         this.charters = charters;
+        this.quorum = quorum;
+        this.refusals = new RefusalLog(stores.log("refusals", RefusalLog.OPTIONS));
         this.excludesLiars = config.exclude_liars();
         var signatures = new EnvelopeSignatures(envelopes);
         var members = new NetworkMembers(
@@ -100,17 +106,27 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
                 host,
                 signatures,
                 quorum,
-                new EpochLogs(stores, admin, context.getBundle().getSymbolicName(), restored(context)),
+                new EpochLogs(
+                        stores,
+                        admin,
+                        context.getBundle().getSymbolicName(),
+                        state(context).resolve("bft-votes"),
+                        restored(context)),
                 judge,
                 lies,
+                refusals,
                 new Engine.Admitted(members::mayLookOn, members::mayAsk),
                 term,
                 this::duties);
     }
 
+    private static Path state(BundleContext context) {
+        return Path.of(context.getProperty("mycelium.home"), "state");
+    }
+
     /// What a restore has left: another text for each.
     private static Optional<Hash> restored(BundleContext context) throws IOException {
-        Path file = Path.of(context.getProperty("mycelium.home"), "state", "restored");
+        Path file = state(context).resolve("restored");
         return Files.exists(file) ? Optional.of(Hash.sha256(Files.readAllBytes(file))) : Optional.empty();
     }
 
@@ -119,7 +135,8 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
         engine.start();
     }
 
-    private void duties(Part part) {
+    private void duties(Part part, OpenVotes votes) {
+        lastVotes = votes;
         if (part.votes() && excludesLiars && isQuorums(MemberDecisions.EXCLUSION)) {
             accuser.work(part.validators());
         }
@@ -154,6 +171,24 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
     @Override
     public String why() {
         return engine.why();
+    }
+
+    /// Whether the charter names validators.
+    public boolean hasValidators() {
+        return quorum.present().isPresent();
+    }
+
+    /// Whether a request of this node timed out, and nothing was decided since.
+    public boolean isStalled() {
+        return engine.isStalled();
+    }
+
+    public OpenVotes votes(Part part) {
+        return new OpenVotes(part.ledger(), quorum);
+    }
+
+    public RefusalLog refusals() {
+        return refusals;
     }
 
     public Lies lies() {
@@ -204,13 +239,34 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
             throw new IdentityException(
                     Kind.DENIED, "This node has no vote: it is no validator, or lost its journal (`bft status`).");
         }
-        Hash hash = Hash.of(HexFormat.of().parseHex(document));
+        OpenVotes votes = votes(engine.part().orElseThrow());
+        Hash hash = votes.current(Hash.parse(document));
         // What is not open yet is voted on when it is.
         judge.hear(hash, yes);
-        if (engine.part().orElseThrow().ledger().open().stream()
-                .anyMatch(open -> open.statement().hash().equals(hash))) {
+        if (votes.ledger().open(hash).isPresent()) {
             ask(new Vote(hash, yes));
         }
+    }
+
+    /// By the engine's last look, for this is asked about each proposal in turn.
+    private Hash current(String document) {
+        OpenVotes votes = lastVotes;
+        return votes == null ? Hash.parse(document) : votes.current(Hash.parse(document));
+    }
+
+    @Override
+    public Optional<String> progress(String document) {
+        return ledger().flatMap(ledger -> ledger.open(current(document))
+                .map(open -> "voting: %d yes, %d no, %d needed"
+                        .formatted(
+                                open.yes().size(),
+                                open.no().size(),
+                                ledger.validators().quorum())));
+    }
+
+    @Override
+    public boolean isRefused(String document) {
+        return ledger().filter(ledger -> ledger.isRefused(current(document))).isPresent();
     }
 
     // What others see.

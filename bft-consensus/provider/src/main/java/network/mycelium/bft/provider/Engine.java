@@ -2,12 +2,13 @@ package network.mycelium.bft.provider;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import network.mycelium.bft.core.ledger.Event;
 import network.mycelium.bft.core.ledger.Ledger;
@@ -21,6 +22,8 @@ import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.bft.provider.decision.Clerk;
 import network.mycelium.bft.provider.decision.Judge;
 import network.mycelium.bft.provider.decision.Lies;
+import network.mycelium.bft.provider.decision.OpenVotes;
+import network.mycelium.bft.provider.decision.RefusalLog;
 import network.mycelium.bft.provider.epoch.EpochKeeper;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.epoch.Part;
@@ -28,7 +31,10 @@ import network.mycelium.bft.provider.fence.LapseWatch;
 import network.mycelium.bft.provider.request.RequestExchange;
 import network.mycelium.bft.provider.request.Requests;
 import network.mycelium.component.fence.FenceTerm;
+import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Quorum;
+import network.mycelium.identity.core.document.Document;
+import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Host;
@@ -54,8 +60,9 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     private final RequestExchange exchange;
     private final Clerk clerk;
     private final Lies lies;
+    private final RefusalLog refusals;
     private final LapseWatch lapses;
-    private final Consumer<Part> duties;
+    private final BiConsumer<Part, OpenVotes> duties;
     private final Thread thread;
     private long repeated = System.nanoTime();
     private long asksToEnd = System.nanoTime() - END_AGAIN_NANOS;
@@ -69,12 +76,14 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
             EpochLogs logs,
             Judge judge,
             Lies lies,
+            RefusalLog refusals,
             Admitted admitted,
             FenceTerm term,
-            Consumer<Part> duties) {
+            BiConsumer<Part, OpenVotes> duties) {
         this.self = Key.of(host.id());
         this.quorum = quorum;
         this.lies = lies;
+        this.refusals = refusals;
         this.duties = duties;
         this.requests = new Requests(self, signatures, Engine::micros, this::send);
         this.clerk = new Clerk(self, quorum, judge, requests::submit, Engine::millis);
@@ -124,12 +133,22 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
             exchange.hurry();
         }
         Ledger ledger = part.ledger();
+        var votes = new OpenVotes(ledger, quorum);
         if (part.votes() && !ledger.ended()) {
-            clerk.work(ledger, EpochKeeper.validators(quorum.epochs()));
+            clerk.work(votes, EpochKeeper.validators(quorum.epochs()));
             lapses.look(ledger);
             keeper.awaited().ifPresent(next -> end(ledger, next));
         }
-        duties.accept(part);
+        duties.accept(part, votes);
+        refusals.flush(votes, this::objections, Instant.now());
+    }
+
+    private List<String> objections(Document<Statement> statement) {
+        try {
+            return quorum.objections(statement.bytes());
+        } catch (IdentityException e) {
+            return List.of(e.getMessage());
+        }
     }
 
     private void end(Ledger ledger, Hash next) {
@@ -148,6 +167,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     public void changed(Ledger ledger, List<Event> events) {
         requests.changed(ledger, events);
         clerk.changed(events);
+        refusals.changed(events);
         wake();
     }
 
@@ -160,6 +180,10 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
 
     Optional<Part> part() {
         return keeper.part();
+    }
+
+    boolean isStalled() {
+        return requests.isStalled();
     }
 
     String why() {

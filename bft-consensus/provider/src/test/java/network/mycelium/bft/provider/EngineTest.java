@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.bft.core.ledger.Ledger;
 import network.mycelium.bft.core.ledger.Operation.Propose;
 import network.mycelium.bft.core.ledger.Outcome.Code;
+import network.mycelium.bft.provider.decision.OpenVotes;
+import network.mycelium.bft.provider.replica.ValidatorActivity.State;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Key;
@@ -256,5 +258,76 @@ class EngineTest {
         vote(stale, true, 1, 2, 3);
         await().atMost(SOON).until(() -> ledger(nodes.get(1)).open().isEmpty());
         assertThat(nodes.holds(stale)).isFalse();
+    }
+
+    @Test
+    void an_open_vote_is_carried_to_the_next_charter_with_its_votes_and_its_proposer() {
+        nodes.name(1, 2, 3, 4);
+        nodes.start(1, 2, 3, 4, 5);
+        Document<Statement> original = nodes.say("directive", "weather", 1);
+        awaitOpen(original);
+        vote(original, true, 2);
+
+        nodes.amend();
+        nodes.name(1, 2, 3, 5);
+
+        Document<Statement> successor = nodes.successor(original);
+        TestNodes.Node fresh = nodes.get(5);
+        await().atMost(SOON)
+                .until(() -> fresh.engine.part().filter(part -> part.votes()).isPresent()
+                        && ledger(fresh)
+                                .open(successor.hash())
+                                .filter(open -> open.yes().size() == 2)
+                                .isPresent());
+        var votes = new OpenVotes(ledger(fresh), fresh);
+        assertThat(votes.ballots()).singleElement().satisfies(open -> {
+            assertThat(open.statement()).isEqualTo(successor);
+            assertThat(votes.proposers(open)).containsExactly(Key.of(TestNodes.peer(1)));
+        });
+        vote(successor, true, 5);
+        awaitHolds(successor);
+        assertThat(fresh.refusals.all()).isEmpty();
+    }
+
+    @Test
+    void a_refusal_is_listed_with_its_voters_also_after_a_restart() throws Exception {
+        nodes.name(1, 2, 3, 4);
+        nodes.start(1, 2, 3, 4);
+        Document<Statement> unwanted = nodes.say("directive", "miner", 1);
+        awaitOpen(unwanted);
+        vote(unwanted, false, 3, 4);
+        await().atMost(SOON).until(() -> !nodes.get(2).refusals.all().isEmpty());
+
+        nodes.kill(2);
+
+        assertThat(nodes.start(2).refusals.all()).singleElement().satisfies(refusal -> {
+            assertThat(refusal.statement()).isEqualTo(unwanted);
+            assertThat(refusal.proposers()).containsExactly(Key.of(TestNodes.peer(1)));
+            assertThat(refusal.no()).containsExactlyInAnyOrder(Key.of(TestNodes.peer(3)), Key.of(TestNodes.peer(4)));
+        });
+    }
+
+    @Test
+    void a_validator_that_lost_all_its_stores_does_not_vote_and_the_others_see_it() throws Exception {
+        nodes.name(1, 2, 3, 4);
+        nodes.start(1, 2, 3, 4);
+        Document<Statement> decided = nodes.say("publisher", "index", 1);
+        await().atMost(SOON)
+                .until(() ->
+                        nodes.get(4).sees(() -> !ledger(nodes.get(4)).decided().isEmpty()));
+        awaitHolds(decided);
+        nodes.kill(4);
+        nodes.wipe(4);
+
+        for (int start = 0; start < 2; start++) {
+            TestNodes.Node wiped = nodes.start(4);
+            await().atMost(SOON)
+                    .until(() -> wiped.sees(() -> !ledger(wiped).decided().isEmpty()));
+            assertThat(wiped.engine.part().orElseThrow().votes()).isFalse();
+            await().atMost(SOON)
+                    .until(() ->
+                            nodes.get(1).engine.part().orElseThrow().validator().activity(3) == State.LOST_JOURNAL);
+            nodes.kill(4);
+        }
     }
 }

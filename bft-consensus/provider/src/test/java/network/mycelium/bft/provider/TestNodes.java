@@ -2,9 +2,12 @@ package network.mycelium.bft.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,10 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import network.mycelium.bft.core.Votes;
 import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.provider.decision.Judge;
 import network.mycelium.bft.provider.decision.Lies;
+import network.mycelium.bft.provider.decision.RefusalLog;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.replica.EnvelopeSignatures;
 import network.mycelium.component.fence.FenceTerm;
@@ -50,6 +55,7 @@ final class TestNodes implements AutoCloseable {
     private final Map<Hash, Set<PeerId>> signers = new LinkedHashMap<>();
     private final Map<Hash, Document<Statement>> said = new LinkedHashMap<>();
     private int sequence;
+    private int charter = 1;
 
     /// The term of fences on all nodes.
     volatile Duration term = FenceTerm.DEFAULT;
@@ -67,6 +73,7 @@ final class TestNodes implements AutoCloseable {
         final int number;
         final Judge judge;
         final Lies lies;
+        final RefusalLog refusals;
         final Engine engine;
         volatile boolean objects;
         private final MemoryHost host;
@@ -79,16 +86,23 @@ final class TestNodes implements AutoCloseable {
             Signatures signatures = new EnvelopeSignatures(new NodeEnvelopes(Votes.key(number)));
             this.judge = new Judge(new Everybody(), signatures, true, List.of("publisher"));
             this.lies = new Lies(stores.stores().log("lies", Log.Options.DEFAULT));
+            this.refusals = new RefusalLog(stores.stores().log("refusals", RefusalLog.OPTIONS));
             this.engine = new Engine(
                             host,
                             signatures,
                             this,
-                            new EpochLogs(stores.stores(), stores.admin(), BUNDLE, Optional.empty()),
+                            new EpochLogs(
+                                    stores.stores(),
+                                    stores.admin(),
+                                    BUNDLE,
+                                    folder.resolve("marks" + number),
+                                    Optional.empty()),
                             judge,
                             lies,
+                            refusals,
                             new Engine.Admitted(peer -> true, peer -> true),
                             () -> term,
-                            part -> {})
+                            (part, votes) -> {})
                     .start();
         }
 
@@ -120,6 +134,12 @@ final class TestNodes implements AutoCloseable {
         @Override
         public byte[] draft(String kind, String key, byte[] body, Duration life) {
             return statement(kind, key).bytes();
+        }
+
+        @Override
+        public Optional<byte[]> reissued(byte[] document) {
+            Document<Statement> old = Document.statement(document);
+            return Optional.of(successor(old)).filter(next -> !next.equals(old)).map(Document::bytes);
         }
 
         @Override
@@ -207,6 +227,29 @@ final class TestNodes implements AutoCloseable {
         wake();
     }
 
+    /// Statements that were made until now are of an earlier charter.
+    synchronized void amend() {
+        charter++;
+    }
+
+    synchronized Document<Statement> successor(Document<Statement> document) {
+        Statement old = document.content();
+        return old.charter() == charter
+                ? document
+                : Document.statement(
+                        Statement.of(NETWORK, old.register(), charter, NETWORK, 1, old.said(), 0, old.body())
+                                .toBytes());
+    }
+
+    /// Deletes all stores of a node that does not run.
+    void wipe(int number) throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("node" + number))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
     /// A charter takes the decisions back.
     synchronized void dismiss() {
         dismissed = true;
@@ -221,7 +264,7 @@ final class TestNodes implements AutoCloseable {
         return Document.statement(Statement.of(
                         NETWORK,
                         new Register(kind, key),
-                        1,
+                        charter,
                         NETWORK,
                         ++sequence,
                         System.currentTimeMillis(),

@@ -1,5 +1,6 @@
 package network.mycelium.bft.core.ledger;
 
+import java.util.Optional;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Hash;
@@ -16,7 +17,14 @@ public sealed interface Event {
     record Accepted(Document<Statement> statement) implements Event {}
 
     /// So many said no, or another one about the same was accepted.
-    record Closed(Hash document) implements Event {}
+    ///
+    /// @param open with its last votes
+    /// @param winner the one that was accepted; empty if this one was refused
+    record Closed(Ledger.Open open, Optional<Document<Statement>> winner) implements Event {
+        public Hash document() {
+            return open.statement().hash();
+        }
+    }
 
     /// Somebody has a fence, or has renewed it: a term begins.
     ///

@@ -1,6 +1,5 @@
 package network.mycelium.bft.core.ledger;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +26,9 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// The replicated state of the validators: see the page of this package. It never changes.
 public final class Ledger implements State {
+    /// The most decisions that [#decided] remembers.
+    public static final int MAX_DECISIONS = Proposals.MAX_DECISIONS;
+
     private final Validators validators;
     private final Signatures signatures;
     private final Tree tree;
@@ -114,19 +116,17 @@ public final class Ledger implements State {
 
     /// Statements that are voted on.
     public List<Open> open() {
-        return Proposals.open(tree).stream()
-                .map(one -> new Open(one.author(), one.relayed(), one.statement(), keys(one.yes()), keys(one.no())))
-                .toList();
+        return Proposals.open(tree).stream().map(one -> one.among(validators)).toList();
     }
 
-    private Set<Key> keys(byte[] places) {
-        Set<Key> keys = new HashSet<>();
-        for (int place = 0; place < validators.size(); place++) {
-            if (Draft.has(places, place)) {
-                keys.add(validators.keys().get(place));
-            }
-        }
-        return keys;
+    /// The statement with this hash, while it is voted on.
+    public Optional<Open> open(Hash document) {
+        return Proposals.open(tree, document).map(one -> one.among(validators));
+    }
+
+    /// Whether the validators refused this statement; the oldest of very many are forgotten.
+    public boolean isRefused(Hash document) {
+        return Proposals.isRefused(tree, document);
     }
 
     /// Hash of the statement that was accepted last about something.

@@ -3,12 +3,16 @@ package network.mycelium.bft.core.ledger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import network.mycelium.bft.core.ledger.Event.Accepted;
 import network.mycelium.bft.core.ledger.Event.Closed;
 import network.mycelium.bft.core.ledger.Event.Opened;
 import network.mycelium.bft.core.ledger.Operation.Propose;
 import network.mycelium.bft.core.ledger.Operation.Vote;
 import network.mycelium.bft.core.ledger.Outcome.Code;
+import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
@@ -38,6 +42,17 @@ final class Proposals {
 
     /// @param yes who said so, as a set of places
     record Proposal(Key author, boolean relayed, Document<Statement> statement, byte[] yes, byte[] no) {
+        Ledger.Open among(Validators validators) {
+            return new Ledger.Open(author, relayed, statement, keys(validators, yes), keys(validators, no));
+        }
+
+        private static Set<Key> keys(Validators validators, byte[] places) {
+            return IntStream.range(0, validators.size())
+                    .filter(place -> Draft.has(places, place))
+                    .mapToObj(validators.keys()::get)
+                    .collect(Collectors.toSet());
+        }
+
         private Proposal with(byte[] yes, byte[] no) {
             return new Proposal(author, relayed, statement, yes, no);
         }
@@ -118,6 +133,10 @@ final class Proposals {
         return tree.get(OPEN + document).map(Proposal::read);
     }
 
+    static boolean isRefused(Tree tree, Hash document) {
+        return tree.get(REFUSED + document).isPresent();
+    }
+
     static Optional<Decision> decided(Tree tree, Register register) {
         return tree.get(key(register)).map(Decision::read);
     }
@@ -161,7 +180,7 @@ final class Proposals {
         if (decided.filter(decision -> decision.outranks(statement.content())).isPresent()) {
             return Outcome.of(Code.OUTRANKED);
         }
-        if (draft.tree.get(REFUSED + statement.hash()).isPresent()) {
+        if (isRefused(draft.tree, statement.hash())) {
             return Outcome.of(Code.REFUSED);
         }
         if (!hasRoom(draft.tree, author, request.document().length)) {
@@ -191,7 +210,7 @@ final class Proposals {
             accept(draft, now);
         } else if (draft.hasHonest(now.no())) {
             Standings.count(draft, now.no(), now.yes());
-            close(draft, now);
+            close(draft, now, Optional.empty());
             refuse(draft, vote.document());
         } else {
             draft.tree = draft.tree.with(OPEN + vote.document(), now.toBytes());
@@ -213,15 +232,15 @@ final class Proposals {
         for (Proposal other : open(draft.tree)) {
             Statement rival = other.statement().content();
             if (rival.register().equals(statement.register()) && decision.outranks(rival)) {
-                close(draft, other);
+                close(draft, other, Optional.of(accepted.statement()));
             }
         }
     }
 
-    private static void close(Draft draft, Proposal proposal) {
+    private static void close(Draft draft, Proposal proposal, Optional<Document<Statement>> winner) {
         Hash document = proposal.statement().hash();
         draft.tree = draft.tree.without(OPEN + document);
-        draft.events.add(new Closed(document));
+        draft.events.add(new Closed(proposal.among(draft.validators), winner));
     }
 
     private static void refuse(Draft draft, Hash document) {

@@ -26,7 +26,12 @@ public sealed interface Message {
 
     /// @param view in which the sender is
     /// @param decided the view of its last final block
-    record Standing(long view, long decided) implements Message {}
+    /// @param abstains whether it is a validator that lost its journal; for status alone
+    record Standing(long view, long decided, boolean abstains) implements Message {
+        public Standing(long view, long decided) {
+            this(view, decided, false);
+        }
+    }
 
     /// Asks for all that there is of views from the first to the last; no more than [#MAX_VIEWS] are answered.
     record Fetch(long first, long last) implements Message {

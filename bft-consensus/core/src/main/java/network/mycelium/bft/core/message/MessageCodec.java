@@ -40,7 +40,7 @@ public final class MessageCodec {
                 m.block().ifPresent(block -> body.message(1, VoteCodec.block(block)));
                 yield out.message(3, body.message(3, VoteCodec.certificate(m.certificate())));
             }
-            case Standing m -> out.message(4, numbers(m.view(), m.decided(), 0));
+            case Standing m -> out.message(4, numbers(m.view(), m.decided(), m.abstains() ? 1 : 0));
             case Fetch m -> out.message(5, numbers(m.first(), m.last(), 0));
             case CatchUp m -> out.message(6, numbers(m.height(), m.snapshot(), m.offset()));
             case Decided m -> {
@@ -132,7 +132,7 @@ public final class MessageCodec {
                 case 1 -> new Propose(block(), vote());
                 case 2 -> new Cast(vote());
                 case 3 -> new Certified(certificate(), blocks.isEmpty() ? Optional.empty() : Optional.of(block()));
-                case 4 -> new Standing(first, second);
+                case 4 -> new Standing(first, second, third != 0);
                 case 5 -> new Fetch(first, second);
                 case 6 -> new CatchUp(first, second, third);
                 case 7 -> new Decided(blocks, certificate());

@@ -155,7 +155,7 @@ final class Pacemaker {
     }
 
     private Standing standing() {
-        return new Standing(replica.view, replica.chain.tip().view());
+        return new Standing(replica.view, replica.chain.tip().view(), replica.self >= 0 && !replica.votes);
     }
 
     private void repeat(Round round) {

@@ -12,16 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import network.mycelium.bft.core.ledger.Ledger;
 import network.mycelium.bft.core.ledger.Ledger.Decided;
 import network.mycelium.bft.core.ledger.Ledger.Open;
 import network.mycelium.bft.core.ledger.Standings.Standing;
 import network.mycelium.bft.core.simplex.Simplex;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.bft.provider.Consensus;
+import network.mycelium.bft.provider.decision.RefusalLog;
 import network.mycelium.bft.provider.epoch.Part;
+import network.mycelium.bft.provider.replica.ValidatorActivity.State;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.identity.Presence;
+import network.mycelium.identity.StatementDescriber;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.wire.Hash;
@@ -34,6 +38,7 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.health.HealthCheck.Problem;
 import network.mycelium.node.text.TextFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -53,13 +58,13 @@ public final class BftCommands implements CommandGroup {
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile Consensus consensus;
+    volatile QuorumStatus quorum;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Statements statements;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile Presence presence;
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<StatementDescriber> describers = List.of();
 
     @Activate
     public BftCommands(@Reference NetworkIdentity identity) {
@@ -71,9 +76,17 @@ public final class BftCommands implements CommandGroup {
         return CommandList.of(
                         "bft",
                         List.of(
-                                Command.of("status", "", "What this node does in the consensus, and how it goes", 0, 0),
-                                Command.of("validators", "", "Who decides, who is heard, and how each voted", 0, 0),
-                                Command.of("votes", "", "What is voted on", 0, 0),
+                                Command.of(
+                                        "status", "", "Show this node's part in the consensus, and its problems", 0, 0),
+                                Command.of(
+                                        "validators",
+                                        "",
+                                        "List the validators, whether each votes, and its record",
+                                        0,
+                                        0),
+                                Command.of("votes", "", "List the open votes with their content", 0, 0),
+                                Command.of(
+                                        "refused", "", "List refused and overtaken proposals, the latest first", 0, 0),
                                 Command.of(
                                         "vote",
                                         "yes|no ID",
@@ -86,37 +99,44 @@ public final class BftCommands implements CommandGroup {
                                         "Put a statement to the vote, its content from a file",
                                         3,
                                         3),
-                                Command.of("decisions", "", "What was decided, the latest first", 0, 0),
+                                Command.of("decisions", "", "List the decisions, the latest first", 0, 0),
                                 Command.of(
                                         "proof",
                                         "ID FILE",
                                         "Write a proof of a decision to a file, for `mycelium verify-proof`",
                                         2,
                                         2),
-                                Command.of("evidence", "", "Proofs that a validator lied", 0, 0)))
-                .allow(Access.READ_ONLY, "status", "validators", "votes", "decisions", "evidence")
+                                Command.of("evidence", "", "List proofs that a validator equivocated", 0, 0)))
+                .allow(Access.READ_ONLY, "status", "validators", "votes", "refused", "decisions", "evidence")
                 .usesKey("vote", "propose")
                 .localOnly("propose", "proof")
                 .answers("{problem, ...}", "status")
                 .answers(
-                        "[node, peer, heard:flag, score:number, agreed:integer, against:integer, absent:integer]",
+                        "[node, peer, heard:flag, score:number, agreed:integer, against:integer, absent:integer, "
+                                + "state]",
                         "validators")
-                .answers("[id, kind, key, number:integer, yes:texts, no:texts, needed:integer, proposed by]", "votes")
-                .answers("[id, kind, key]", "decisions")
+                .answers(
+                        "[id, kind, key, number:integer, yes:texts, no:texts, needed:integer, proposed by, "
+                                + "detail:texts]",
+                        "votes")
+                .answers("[id, kind, key, time:time?, proposed by, outcome, detail:texts]", "refused")
+                .answers("[id, kind, key, state]", "decisions")
                 .answers("[validator, peer, epoch, what]", "evidence");
     }
 
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Consensus here = NetworkIdentity.needed(consensus);
+        QuorumStatus status = NetworkIdentity.needed(quorum);
+        Consensus here = status.consensus();
         return switch (command) {
-            case "status" -> status(here);
-            case "validators" -> validators(part(here));
-            case "votes" -> votes(part(here));
+            case "status" -> status(status);
+            case "validators" -> validators(status);
+            case "votes" -> tables(here).open();
+            case "refused" -> refused(here, a, out);
             case "vote" -> vote(here, a.word(0), a.word(1));
             case "propose" -> propose(a);
-            case "decisions" -> decisions(part(here));
-            case "proof" -> proof(part(here), a.word(0), a.path(1));
+            case "decisions" -> decisions(here, a, out);
+            case "proof" -> proof(here, a.word(0), a.path(1));
             case "evidence" -> evidence(here);
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
@@ -124,14 +144,14 @@ public final class BftCommands implements CommandGroup {
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
-        Consensus here = consensus;
-        return kind.equals("ID") && here != null
-                ? here.part().stream()
+        QuorumStatus status = quorum;
+        return kind.equals("ID") && status != null
+                ? status.consensus().part().stream()
                         .flatMap(part -> command.equals("proof")
                                 ? part.ledger().decided().stream().map(Decided::document)
                                 : part.ledger().open().stream()
                                         .map(open -> open.statement().hash()))
-                        .map(BftCommands::brief)
+                        .map(VoteTables::brief)
                         .toList()
                 : List.of();
     }
@@ -141,79 +161,76 @@ public final class BftCommands implements CommandGroup {
                 .orElseThrow(() -> new IllegalStateException("Nothing is decided here: %s.".formatted(here.why())));
     }
 
-    private static String brief(Hash document) {
-        return document.toString().substring(0, BRIEF);
+    private VoteTables tables(Consensus here) {
+        return new VoteTables(here.votes(part(here)), this::name, describers);
     }
 
-    private Object status(Consensus here) throws Exception {
+    private Object status(QuorumStatus quorum) throws Exception {
+        Consensus here = quorum.consensus();
         Map<String, Object> values = new LinkedHashMap<>();
         Optional<Part> part = here.part();
-        values.put("problem", here.why());
-        if (part.isPresent()) {
+        values.put("problem", here.hasValidators() ? here.why() : "");
+        if (!here.hasValidators()) {
+            values.put("this node", "idle: the charter names no validators");
+        } else if (part.isPresent()) {
             Part now = part.get();
-            Simplex.Status status = now.validator().status().get(SECONDS, TimeUnit.SECONDS);
             Validators validators = now.validators();
+            Map<Key, State> states = quorum.states(now);
+            values.put(
+                    "problem",
+                    quorum.problems(now, states).stream().map(Problem::problem).collect(Collectors.joining("; ")));
             values.put("epoch", now.epoch().charter().substring(0, BRIEF));
             values.put("this node", now.votes() ? "votes" : now.isValidator() ? "lost its journal" : "looks on");
             values.put("validators", validators.size());
             values.put("needed", validators.quorum());
-            values.put("silent", silent(validators));
-            values.put("view", status.view());
-            values.put("leader", name(validators.keys().get(status.leader())));
-            values.put("height", status.decided().height());
-            values.put("voted on", now.ledger().open().size());
+            values.put(
+                    "silent",
+                    states.keySet().stream()
+                            .filter(key -> states.get(key) != State.VOTING)
+                            .map(this::name)
+                            .toList());
+            if (now.validator().stopped().isEmpty()) {
+                Simplex.Status status = now.validator().status().get(SECONDS, TimeUnit.SECONDS);
+                values.put("view", status.view());
+                values.put("leader", name(validators.keys().get(status.leader())));
+                values.put("height", status.decided().height());
+            }
+            values.put("voted on", here.votes(now).ballots().size());
             values.put("fences", now.ledger().fences().size());
         }
         return Table.single(values);
-    }
-
-    private List<String> silent(Validators validators) {
-        return validators.keys().stream()
-                .filter(key -> !isHeard(key))
-                .map(this::name)
-                .toList();
-    }
-
-    private boolean isHeard(Key key) {
-        Presence present = presence;
-        return present != null && present.state(PeerId.parse(key.peer())) == Presence.State.ALIVE;
     }
 
     private String name(Key key) {
         return identity.member(PeerId.parse(key.peer())).map(Member::name).orElseGet(key::peer);
     }
 
-    private Object validators(Part part) {
-        Table table = Table.of("node", "peer", "heard", "score", "agreed", "against", "absent");
-        for (Key key : part.validators().keys()) {
+    private Object validators(QuorumStatus quorum) {
+        Part part = part(quorum.consensus());
+        Table table = Table.of("node", "peer", "heard", "score", "agreed", "against", "absent", "state");
+        quorum.states(part).forEach((key, state) -> {
             Standing standing = part.ledger().standing(key);
             table.row(
                     name(key),
                     key.peer(),
-                    isHeard(key),
+                    state == State.VOTING,
                     standing.score() / 1000.0,
                     standing.agreed(),
                     standing.against(),
-                    standing.absent());
-        }
+                    standing.absent(),
+                    state.text());
+        });
         return table;
     }
 
-    private Object votes(Part part) {
-        Table table = Table.of("id", "kind", "key", "number", "yes", "no", "needed", "proposed by");
-        for (Open open : part.ledger().open()) {
-            var statement = open.statement().content();
-            table.row(
-                    brief(open.statement().hash()),
-                    statement.kind(),
-                    statement.register().key(),
-                    statement.sequence(),
-                    open.yes().stream().map(this::name).sorted().toList(),
-                    open.no().stream().map(this::name).sorted().toList(),
-                    part.validators().quorum(),
-                    (open.relayed() ? "passed on by " : "") + name(open.author()));
+    private Object refused(Consensus here, Arguments a, PrintStream out) {
+        RefusalLog refusals = here.refusals();
+        if (refusals.dropped() > 0 && !a.has("--json")) {
+            out.printf(
+                    "%d older entries were dropped: this node keeps %d MiB of them.%n",
+                    refusals.dropped(), RefusalLog.MAX_BYTES >> 20);
         }
-        return table;
+        return tables(here).refused(refusals.all());
     }
 
     private static Object vote(Consensus here, String word, String id) throws Exception {
@@ -243,20 +260,22 @@ public final class BftCommands implements CommandGroup {
         return found.getFirst();
     }
 
-    private static Object decisions(Part part) {
-        Table table = Table.of("id", "kind", "key");
-        part.ledger()
-                .decided()
-                .forEach(one -> table.row(
-                        brief(one.document()),
-                        one.register().kind(),
-                        one.register().key()));
+    private Object decisions(Consensus here, Arguments a, PrintStream out) {
+        Table table = tables(here).decided();
+        if (table.rows().size() >= Ledger.MAX_DECISIONS && !a.has("--json")) {
+            out.printf(
+                    "The validators keep the latest %d decisions; `network prove` proves older ones.%n",
+                    Ledger.MAX_DECISIONS);
+        }
         return table;
     }
 
-    private Object proof(Part part, String id, Path file) throws Exception {
-        Register register = one(part.ledger().decided(), Decided::document, id, "bft decisions")
-                .register();
+    private Object proof(Consensus here, String id, Path file) throws Exception {
+        Decided decided = one(part(here).ledger().decided(), Decided::document, id, "bft decisions");
+        if (tables(here).unsigned().contains(decided.document())) {
+            throw new IllegalStateException("This decision still lacks signatures; `bft decisions` shows its state.");
+        }
+        Register register = decided.register();
         Files.write(file, NetworkIdentity.needed(statements).prove(register.kind(), register.key()));
         return "Written to %s; `mycelium verify-proof` checks it anywhere.".formatted(file);
     }

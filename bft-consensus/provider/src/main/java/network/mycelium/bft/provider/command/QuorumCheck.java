@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.bft.provider.Consensus;
 import network.mycelium.bft.provider.epoch.Part;
+import network.mycelium.bft.provider.replica.ValidatorActivity.State;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.trust.Trust;
@@ -33,6 +33,7 @@ public final class QuorumCheck implements HealthCheck {
     private static final Duration LONG = Duration.ofHours(1);
 
     private final Consensus consensus;
+    private final QuorumStatus status;
     private final NetworkIdentity identity;
     private final Presence presence;
     private final Charters charters;
@@ -41,16 +42,17 @@ public final class QuorumCheck implements HealthCheck {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Trust trust;
 
-    /// Since when each silent one is missed; by one thread at a time.
+    /// Since when each validator has not voted.
     private final Map<Key, Long> missed = new HashMap<>();
 
     @Activate
     public QuorumCheck(
-            @Reference Consensus consensus,
+            @Reference QuorumStatus status,
             @Reference NetworkIdentity identity,
             @Reference Presence presence,
             @Reference Charters charters) {
-        this.consensus = consensus;
+        this.status = status;
+        this.consensus = status.consensus();
         this.identity = identity;
         this.presence = presence;
         this.charters = charters;
@@ -62,46 +64,34 @@ public final class QuorumCheck implements HealthCheck {
     }
 
     @Override
-    public Finding look() {
+    public synchronized Finding look() {
+        if (!consensus.hasValidators()) {
+            return new Finding("the charter names none", List.of());
+        }
         Optional<Part> part = consensus.part();
         if (part.isEmpty()) {
             return new Finding(
                     "none", List.of(new Problem("nothing is decided here: " + consensus.why(), "see `bft status`")));
         }
         Validators validators = part.get().validators();
-        List<Key> silent = validators.keys().stream()
-                .filter(key -> presence.state(PeerId.parse(key.peer())) != Presence.State.ALIVE)
+        Map<Key, State> states = status.states(part.get());
+        List<Key> absent = validators.keys().stream()
+                .filter(key -> states.get(key) != State.VOTING)
                 .toList();
-        missed.keySet().retainAll(silent);
-        silent.forEach(key -> missed.putIfAbsent(key, System.nanoTime()));
-        List<Problem> problems = new ArrayList<>();
-        if (!consensus.why().isEmpty()) {
-            problems.add(new Problem(consensus.why(), "see `bft status`"));
-        }
-        if (part.get().isValidator() && !part.get().votes()) {
+        missed.keySet().retainAll(absent);
+        absent.forEach(key -> missed.putIfAbsent(key, System.nanoTime()));
+        List<Problem> problems = new ArrayList<>(status.problems(part.get(), states));
+        List<Key> gone = absent.stream()
+                .filter(key -> System.nanoTime() - missed.get(key) > LONG.toNanos())
+                .toList();
+        long voting = QuorumStatus.voting(states);
+        if (!gone.isEmpty() && voting >= validators.quorum()) {
             problems.add(new Problem(
-                    "this validator lost its journal, so it votes no more",
-                    "give it another key (`network rotate-key`), and name it anew with"
-                            + " `network charter rule KIND quorum --validators NAME,...`"));
+                    "%s did not vote for over an hour"
+                            .formatted(gone.stream().map(status::name).collect(Collectors.joining(", "))),
+                    replacement(validators, gone)));
         }
-        int heard = validators.size() - silent.size();
-        if (heard < validators.quorum()) {
-            problems.add(new Problem(
-                    "%d of %d validators are heard, and decisions take %d"
-                            .formatted(heard, validators.size(), validators.quorum()),
-                    "bring them back, or take the decisions back: `network charter rule KIND,... 1`"));
-        } else {
-            List<Key> gone = silent.stream()
-                    .filter(key -> System.nanoTime() - missed.get(key) > LONG.toNanos())
-                    .toList();
-            if (!gone.isEmpty()) {
-                problems.add(new Problem(
-                        "%s did not vote for over an hour"
-                                .formatted(gone.stream().map(this::name).collect(Collectors.joining(", "))),
-                        replacement(validators, gone)));
-            }
-        }
-        return new Finding("%d of %d heard".formatted(heard, validators.size()), problems);
+        return new Finding("%d of %d vote".formatted(voting, validators.size()), problems);
     }
 
     private String replacement(Validators validators, List<Key> gone) {
@@ -118,12 +108,8 @@ public final class QuorumCheck implements HealthCheck {
                 .toList();
         List<String> stay = validators.keys().stream()
                 .filter(key -> !gone.contains(key))
-                .map(this::name)
+                .map(status::name)
                 .toList();
         return Replacement.command(charters.present().rules(), stay, spare, validators.size());
-    }
-
-    private String name(Key key) {
-        return identity.member(PeerId.parse(key.peer())).map(Member::name).orElseGet(key::peer);
     }
 }

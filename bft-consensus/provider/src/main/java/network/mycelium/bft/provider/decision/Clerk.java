@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import network.mycelium.bft.core.ledger.Event;
 import network.mycelium.bft.core.ledger.Event.Accepted;
 import network.mycelium.bft.core.ledger.Ledger;
@@ -33,7 +35,6 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.PeerId;
 
 /// Takes statements from the network to the ledger and back, on a validator's node. It looks at what there is, so that
 /// nothing depends on what it saw before a crash.
@@ -98,31 +99,39 @@ public final class Clerk {
     /// Does all that this validator is to do now.
     ///
     /// @param epochs the validators that there were
-    public void work(Ledger ledger, Collection<Validators> epochs) {
+    public void work(OpenVotes votes, Collection<Validators> epochs) {
+        Ledger ledger = votes.ledger();
         current = new HashSet<>();
         epoch = ledger.validators().epoch();
-        List<Open> open = ledger.open();
-        Map<Hash, List<String>> signers = new HashMap<>();
-        for (Quorum.Waiting waiting : quorum.waiting()) {
-            Document<Statement> statement = Document.statement(waiting.document());
-            signers.put(
-                    statement.hash(),
-                    waiting.signers().stream().map(PeerId::toString).toList());
-            Optional<Hash> decided = ledger.accepted(statement.content().register());
-            if (decided.equals(Optional.of(statement.hash()))) {
-                if (!done.contains(statement.hash())) {
-                    unsigned.putIfAbsent(statement.hash(), statement);
-                }
-            } else if (!done.contains(statement.hash())
-                    && open.stream().noneMatch(one -> one.statement().equals(statement))) {
-                propose(statement, ledger.validators());
+        for (Document<Statement> statement : votes.waiting()) {
+            Optional<Document<Statement>> successor = votes.successor(statement.hash());
+            if (!isAccepted(statement, ledger)) {
+                propose(statement, ledger);
+            } else if (successor.isPresent()) {
+                // The charter changed between the decision and the last signature.
+                propose(successor.get(), ledger);
+            } else if (!done.contains(statement.hash())) {
+                unsigned.putIfAbsent(statement.hash(), statement);
             }
         }
-        for (Open one : open) {
-            vote(one, signers.getOrDefault(one.statement().hash(), List.of()), epochs);
+        for (Open one : votes.all()) {
+            Optional<Document<Statement>> successor =
+                    votes.successor(one.statement().hash());
+            if (successor.isEmpty()) {
+                vote(one, word(one, votes, epochs));
+            } else if (ledger.isRefused(successor.get().hash())
+                    || done.contains(successor.get().hash())) {
+                vote(one, Optional.of(false));
+            } else {
+                propose(successor.get(), ledger);
+            }
         }
         sign(ledger);
         seen.keySet().retainAll(current);
+    }
+
+    private static boolean isAccepted(Document<Statement> statement, Ledger ledger) {
+        return ledger.accepted(statement.content().register()).equals(Optional.of(statement.hash()));
     }
 
     /// Whether something has been there for so long.
@@ -146,8 +155,13 @@ public final class Clerk {
         }
     }
 
-    private void propose(Document<Statement> statement, Validators validators) {
+    /// Unless it is open or ended already.
+    private void propose(Document<Statement> statement, Ledger ledger) {
         record Proposal(Hash document) {}
+        if (done.contains(statement.hash()) || ledger.open(statement.hash()).isPresent()) {
+            return;
+        }
+        Validators validators = ledger.validators();
         int turn =
                 Math.floorMod(validators.indexOf(self) - (int) statement.hash().a(), validators.size());
         if (isOlder(new Proposal(statement.hash()), turn * TURN_MILLIS)) {
@@ -159,24 +173,48 @@ public final class Clerk {
         }
     }
 
-    private void vote(Open open, List<String> signers, Collection<Validators> epochs) {
-        Hash document = open.statement().hash();
-        Optional<Boolean> word = word(open, signers, epochs);
-        Optional<Boolean> said = open.yes().contains(self)
-                ? Optional.of(true)
-                : open.no().contains(self) ? Optional.of(false) : Optional.empty();
-        if (word.isPresent() && !word.equals(said)) {
-            var vote = new Vote(document, word.get());
+    private void vote(Open open, Optional<Boolean> word) {
+        if (word.isPresent() && !word.equals(said(open))) {
+            var vote = new Vote(open.statement().hash(), word.get());
             ask(vote, vote, outcome -> {});
         }
     }
 
+    private Optional<Boolean> said(Open open) {
+        return open.yes().contains(self)
+                ? Optional.of(true)
+                : open.no().contains(self) ? Optional.of(false) : Optional.empty();
+    }
+
+    /// Its people's word goes first, then the vote that it gave before a restart, then what it can tell by itself.
+    private Optional<Boolean> opinion(Open open, OpenVotes votes, Collection<Validators> epochs) {
+        Hash document = open.statement().hash();
+        List<Key> signers = votes.signers(document);
+        return judge.heard(document)
+                .or(() -> said(open))
+                .or(() -> inherited(open, votes, epochs))
+                .or(() -> judge.judge(open, signers.stream().map(Key::peer).toList(), epochs))
+                .or(() -> Optional.of(true).filter(yes -> signers.contains(self)));
+    }
+
+    /// The opinion on the same content under an earlier charter.
+    private Optional<Boolean> inherited(Open open, OpenVotes votes, Collection<Validators> epochs) {
+        Optional<Hash> decided =
+                votes.ledger().accepted(open.statement().content().register());
+        return votes.originals(open.statement().hash()).stream()
+                .flatMap(original -> decided.equals(Optional.of(original))
+                        ? Stream.of(true)
+                        : votes.ledger().open(original).flatMap(old -> opinion(old, votes, epochs)).stream())
+                // A no goes before a yes.
+                .min(Comparator.naturalOrder());
+    }
+
     /// This validator's word; empty while it has none. What its node objects to it never wants.
-    private Optional<Boolean> word(Open open, List<String> signers, Collection<Validators> epochs) {
+    private Optional<Boolean> word(Open open, OpenVotes votes, Collection<Validators> epochs) {
         record Doubt(Hash document) {}
         try {
             if (quorum.objections(open.statement().bytes()).isEmpty()) {
-                return judge.judge(open, signers, epochs);
+                return opinion(open, votes, epochs);
             }
         } catch (IdentityException e) {
             LOG.log(Level.DEBUG, "what is voted on is no statement here: {0}", e.getMessage());
@@ -188,10 +226,7 @@ public final class Clerk {
         for (Document<Statement> next; (next = accepted.poll()) != null; ) {
             unsigned.put(next.hash(), next);
         }
-        unsigned.values().removeIf(statement -> {
-            boolean isLast = ledger.accepted(statement.content().register()).equals(Optional.of(statement.hash()));
-            return !isLast || sign(statement);
-        });
+        unsigned.values().removeIf(statement -> !isAccepted(statement, ledger) || sign(statement));
     }
 
     /// @return whether nothing is left to do about it

@@ -62,16 +62,19 @@ public final class Judge {
         }
     }
 
+    /// What this node's people said since it started.
+    synchronized Optional<Boolean> heard(Hash document) {
+        return Optional.ofNullable(words.get(document));
+    }
+
     /// @param signers peer ids of those who signed the statement already
     /// @param epochs the validators that there were
     /// @return empty while people have to say
     Optional<Boolean> judge(Open open, Collection<String> signers, Collection<Validators> epochs) {
         Document<Statement> statement = open.statement();
-        synchronized (this) {
-            Boolean word = words.get(statement.hash());
-            if (word != null) {
-                return Optional.of(word);
-            }
+        Optional<Boolean> word = heard(statement.hash());
+        if (word.isPresent()) {
+            return word;
         }
         boolean yes = isProven(statement.content(), epochs)
                 || approved.contains(statement.content().kind())

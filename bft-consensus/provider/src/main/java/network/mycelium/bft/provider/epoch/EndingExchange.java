@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -25,10 +26,16 @@ final class EndingExchange implements AutoCloseable {
     private final Host host;
     private final AutoCloseable offer;
 
+    /// @param admitted who may read the ledger
     /// @param known what this node has of an epoch
-    EndingExchange(Host host, Function<Hash, Optional<Ending>> known) {
+    EndingExchange(Host host, Predicate<PeerId> admitted, Function<Hash, Optional<Ending>> known) {
         this.host = host;
-        this.offer = host.handle(PROTOCOL, stream -> answer(stream, known));
+        this.offer = host.handle(PROTOCOL, stream -> {
+            if (!admitted.test(stream.peer())) {
+                throw new IOException(stream.peer() + " is refused: reading the ledger requires read-only access");
+            }
+            answer(stream, known);
+        });
     }
 
     private static void answer(Stream stream, Function<Hash, Optional<Ending>> known) throws IOException {

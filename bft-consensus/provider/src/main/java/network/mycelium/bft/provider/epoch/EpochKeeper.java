@@ -1,5 +1,6 @@
 package network.mycelium.bft.provider.epoch;
 
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class EpochKeeper implements AutoCloseable {
         this.signatures = signatures;
         this.admitted = admitted;
         this.listener = listener;
-        this.exchange = new EndingExchange(host, this::known);
+        this.exchange = new EndingExchange(host, admitted, this::known);
     }
 
     private static Hash id(Epoch epoch) {
@@ -104,7 +105,7 @@ public final class EpochKeeper implements AutoCloseable {
             } else {
                 follow(present.get());
             }
-        } catch (StorageException | IllegalArgumentException e) {
+        } catch (StorageException | UncheckedIOException | IllegalArgumentException e) {
             tell("what this node keeps of the consensus cannot be used: " + e.getMessage());
         }
     }

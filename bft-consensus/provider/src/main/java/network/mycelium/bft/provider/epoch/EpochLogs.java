@@ -1,17 +1,19 @@
 package network.mycelium.bft.provider.epoch;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.bft.provider.replica.EpochJournal;
+import network.mycelium.bft.provider.replica.VoteMarks;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.Stores;
 
-/// What this node keeps of the consensus, each in a log of its own: the journal of an epoch, that with which an epoch
-/// began, and in which epochs it may have voted.
+/// What this node keeps of the consensus, each in a log of its own: the journal of an epoch, and that with which an
+/// epoch began.
 ///
 /// Threading: one thread at a time.
 public final class EpochLogs {
@@ -28,11 +30,14 @@ public final class EpochLogs {
     private final Stores stores;
     private final StoreAdmin admin;
     private final String bundle;
+    private final Path marks;
     private final Optional<Hash> restored;
 
     /// @param bundle symbolic name of this one, under which the stores lie
+    /// @param marks the file of the [VoteMarks]
     /// @param restored see [EpochJournal]
-    public EpochLogs(Stores stores, StoreAdmin admin, String bundle, Optional<Hash> restored) {
+    public EpochLogs(Stores stores, StoreAdmin admin, String bundle, Path marks, Optional<Hash> restored) {
+        this.marks = marks;
         this.stores = stores;
         this.admin = admin;
         this.bundle = bundle;
@@ -44,8 +49,11 @@ public final class EpochLogs {
     }
 
     EpochJournal journal(Hash epoch, Key self) {
-        return new EpochJournal(
-                stores.log(name(EPOCH, epoch), JOURNAL), stores.log(BEGINNINGS, SMALL), epoch, self, restored);
+        var voted = new VoteMarks(marks);
+        if (names().contains(BEGINNINGS)) {
+            voted.migrate(stores.log(BEGINNINGS, SMALL));
+        }
+        return new EpochJournal(stores.log(name(EPOCH, epoch), JOURNAL), voted, epoch, self, restored);
     }
 
     void closeJournal(Hash epoch) {

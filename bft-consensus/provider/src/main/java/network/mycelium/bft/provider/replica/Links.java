@@ -75,6 +75,10 @@ final class Links implements AutoCloseable {
         }
     }
 
+    String protocol() {
+        return protocol;
+    }
+
     /// Sends when it can; never waits. One thread at a time.
     void send(int to, Message message) {
         // Most messages go to all.

@@ -1,5 +1,6 @@
 package network.mycelium.bft.provider.replica;
 
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
@@ -66,8 +67,11 @@ public final class Validator implements Simplex.Output, AutoCloseable {
     private final Simplex simplex;
     private final Links links;
     private final int validators;
+    private final ValidatorActivity activity;
     private final Thread thread;
     private volatile String stopped = "";
+    /// The view of the last final block that was reported to the listener.
+    private long decidedView;
 
     /// @param setup what the core works with; whether it votes, the journal tells
     /// @param first the state with which the epoch begins
@@ -86,6 +90,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         this.name = epoch.substring(0, 8);
         this.listener = listener;
         this.validators = validators.size();
+        this.activity = new ValidatorActivity(validators.size(), now());
         this.journal = journal;
         this.writer = new JournalWriter(journal.log(), name, this::synced, this::diskFailed);
         this.simplex = new Simplex(setup, first, journal.records(), now(), this);
@@ -133,6 +138,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         deliver(() -> {
             done.run();
             if (stopped.isEmpty()) {
+                activity.received(from, message, decidedView, now());
                 simplex.receive(from, message, now());
             }
         });
@@ -145,7 +151,12 @@ public final class Validator implements Simplex.Output, AutoCloseable {
     }
 
     private void synced(long position) {
-        journal.begun();
+        try {
+            journal.begun();
+        } catch (UncheckedIOException e) {
+            diskFailed(e);
+            return;
+        }
         try {
             deliver(() -> {
                 if (stopped.isEmpty()) {
@@ -209,6 +220,16 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         });
     }
 
+    /// What the messages of another validator show. Validators send them to each other, and not to onlookers.
+    public ValidatorActivity.State activity(int place) {
+        return activity.state(place, now());
+    }
+
+    /// The protocol that all who take part in this epoch offer.
+    public String protocol() {
+        return links.protocol();
+    }
+
     /// Why it takes no part any more, if so.
     public Optional<String> stopped() {
         return Optional.of(stopped).filter(why -> !why.isEmpty());
@@ -233,11 +254,13 @@ public final class Validator implements Simplex.Output, AutoCloseable {
 
     @Override
     public void decided(List<Decided> blocks, Certificate finalization) {
+        decidedView = finalization.view();
         listener.decided(blocks, finalization);
     }
 
     @Override
     public void restored(Block block, State state) {
+        decidedView = block.view();
         listener.restored(block, state);
     }
 

@@ -46,6 +46,7 @@ public final class Requests {
     private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
     private Hash epoch;
     private long last;
+    private boolean stalled;
 
     /// @param micros the time of day, in microseconds
     /// @param sender brings a request to the validators of an epoch, if it can; must not wait
@@ -80,11 +81,17 @@ public final class Requests {
         return !waiting.isEmpty();
     }
 
+    /// Whether a request timed out, and no block was finalised since.
+    public synchronized boolean isStalled() {
+        return stalled;
+    }
+
     /// Looks at what was ordered.
     public void changed(Ledger ledger, List<Event> events) {
         List<Runnable> answers = new ArrayList<>();
         synchronized (this) {
             last = Math.max(last, ledger.last(self));
+            stalled = false;
             if (!ledger.validators().epoch().equals(epoch)) {
                 epoch = ledger.validators().epoch();
                 again(List.copyOf(waiting.keySet()));
@@ -127,6 +134,7 @@ public final class Requests {
                 boolean isLate = now - one.since() > PATIENCE.toMillis() * 1_000;
                 if (isLate) {
                     late.add(one);
+                    stalled = true;
                 } else if (one.request() != null) {
                     sender.accept(epoch, one.request());
                 }

@@ -39,6 +39,7 @@ import network.mycelium.bft.provider.replica.EnvelopeSignatures;
 import network.mycelium.bft.provider.replica.EpochJournal;
 import network.mycelium.bft.provider.replica.Outbox;
 import network.mycelium.bft.provider.replica.Validator;
+import network.mycelium.bft.provider.replica.VoteMarks;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -144,9 +145,10 @@ public final class BftProcess {
         var answers = new Answers(swarm, pool, first);
         var journal = new EpochJournal(
                 log(folder.resolve("journal")),
-                log(folder.resolve("beginnings")),
+                new VoteMarks(folder.resolve("marks")),
                 validators.epoch(),
-                validators.keys().get(number));
+                validators.keys().get(number),
+                Optional.empty());
         var validator = new Validator(
                 swarm,
                 new Simplex.Setup(

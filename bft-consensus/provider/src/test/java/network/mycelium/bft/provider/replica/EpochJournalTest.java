@@ -1,8 +1,11 @@
 package network.mycelium.bft.provider.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
@@ -17,13 +20,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node that came back from a backup has no journal, and none that tells of epochs after the backup.
+/// A validator votes only if it has every vote that it ever gave.
 class EpochJournalTest {
     // Shared, so that a reopened log never repeats a salt.
     private static final Random SALTS = new Random(Seeds.first());
     private static final Key KEY = FakeSignatures.key(1);
     private static final Key NEXT_KEY = FakeSignatures.key(2);
-    private static final Optional<Hash> BACKUP = Optional.of(Hash.sha256(new byte[] {1}));
+    private static final Optional<Hash> BACKUP = Optional.of(Hash.sha256(new byte[] {101}));
 
     @TempDir
     Path folder;
@@ -48,7 +51,15 @@ class EpochJournalTest {
     }
 
     private boolean mayVote(int epoch, Key key, Optional<Hash> restored) {
-        return new EpochJournal(journal, beginnings, Hash.sha256(new byte[] {(byte) epoch}), key, restored).mayVote();
+        return new EpochJournal(journal, marks(), epoch(epoch), key, restored).mayVote();
+    }
+
+    private VoteMarks marks() {
+        return new VoteMarks(folder.resolve("state/bft-votes"));
+    }
+
+    private static Hash epoch(int number) {
+        return Hash.sha256(new byte[] {(byte) number});
     }
 
     @Test
@@ -57,7 +68,28 @@ class EpochJournalTest {
         assertThat(mayVote(1, KEY, BACKUP)).isFalse();
         assertThat(mayVote(2, KEY, BACKUP)).as("an epoch that it does not know").isFalse();
         assertThat(mayVote(2, NEXT_KEY, BACKUP)).isTrue();
-        Optional<Hash> again = Optional.of(Hash.sha256(new byte[] {2}));
+        Optional<Hash> again = Optional.of(Hash.sha256(new byte[] {102}));
         assertThat(mayVote(2, NEXT_KEY, again)).as("restored once more").isFalse();
+    }
+
+    @Test
+    void marks_of_an_earlier_version_are_taken_over() {
+        beginnings.append(ByteBuffer.allocate(2 * Hash.SIZE)
+                .put(epoch(1).bytes())
+                .put(KEY.point().bytes())
+                .array());
+
+        marks().migrate(beginnings);
+
+        assertThat(mayVote(1, KEY, Optional.empty())).isFalse();
+        assertThat(mayVote(2, KEY, Optional.empty())).isTrue();
+    }
+
+    @Test
+    void a_damaged_file_of_marks_is_not_taken_for_an_empty_one() throws IOException {
+        marks().add(epoch(1), KEY);
+        Files.writeString(folder.resolve("state/bft-votes"), "");
+
+        assertThatThrownBy(this::marks).hasMessageContaining("bft-votes is damaged");
     }
 }

@@ -48,15 +48,16 @@ final class TestValidators implements AutoCloseable {
         final Validator validator;
         private final MemoryHost host;
         private final SegmentedLog log;
-        private final SegmentedLog beginnings;
+
         volatile long last;
 
         private Member(int place) throws Exception {
             this.host = network.host(peer(place));
             this.log = log(place, "journal");
-            this.beginnings = log(place, "beginnings");
+
             Key self = NodeSignatures.key(Votes.key(place + 1));
-            var journal = new EpochJournal(log, beginnings, validators.epoch(), self);
+            var journal = new EpochJournal(
+                    log, new VoteMarks(folder.resolve("marks" + place)), validators.epoch(), self, Optional.empty());
             boolean votes = place < validators.size() && journal.mayVote();
             this.validator = new Validator(
                     host,
@@ -107,7 +108,6 @@ final class TestValidators implements AutoCloseable {
             host.close();
             validator.close();
             log.close();
-            beginnings.close();
         }
     }
 

@@ -67,6 +67,10 @@ public final class HostileMember implements AutoCloseable {
         return node.swarm.id();
     }
 
+    public Stream open(PeerId peer, String protocol) throws IOException {
+        return node.swarm.open(peer, protocol);
+    }
+
     public Charters charters() {
         return node.charters;
     }

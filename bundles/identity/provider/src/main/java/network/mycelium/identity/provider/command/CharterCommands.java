@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,9 @@ import network.mycelium.identity.Charters.Operator;
 import network.mycelium.identity.Charters.Proposal;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statement;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
@@ -57,6 +60,9 @@ public final class CharterCommands implements CommandGroup {
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Charters charters;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile Host host;
 
     @Activate
     public CharterCommands(@Reference NetworkIdentity identity) {
@@ -101,7 +107,7 @@ public final class CharterCommands implements CommandGroup {
                         new Change.Replace(operator(office, a.word(1)), a.word(2, PeerId::parse), keep(a)),
                         a,
                         out);
-            case "rule" -> change(office, rule(a), a, out);
+            case "rule" -> rule(office, a, out);
             case "close" -> change(office, new Change.Close(), a, out);
             case "rebase" -> change(office, new Change.Rebase(a.word(1)), a, out);
             case "sign" -> sign(office, a, out);
@@ -198,14 +204,43 @@ public final class CharterCommands implements CommandGroup {
                 .peer();
     }
 
-    private Change rule(Arguments a) {
+    private Object rule(Charters office, Arguments a, PrintStream out) throws Exception {
         String number = a.word(2);
+        if (!number.matches("quorum|[1-9][0-9]?|0")) {
+            throw new UsageException(
+                    "Invalid rule \"%s\": expected a number of operators, or quorum.".formatted(number));
+        }
         List<PeerId> validators = a.has("--validators")
                 ? a.list("--validators", "").stream()
                         .map(name -> identity.named(name).peer())
                         .toList()
                 : null;
-        return new Change.Decide(a.word(1), number.equals("quorum") ? 0 : Integer.parseInt(number), validators);
+        var change = new Change.Decide(a.word(1), number.equals("quorum") ? 0 : Integer.parseInt(number), validators);
+        Charter before = office.present();
+        Object state = change(office, change, a, out);
+        if (change.operators() == 0 && !a.has("--json")) {
+            List<String> idle = (validators == null ? before.validators() : validators)
+                    .stream()
+                            .filter(peer -> !runsValidator(peer))
+                            .map(peer ->
+                                    identity.member(peer).map(m -> m.name()).orElse(peer.toString()))
+                            .toList();
+            QuorumWarnings.of(before.rules(), Set.copyOf(Arrays.asList(a.word(1).split(","))), idle)
+                    .forEach(out::println);
+        }
+        return state;
+    }
+
+    /// By the protocols that it offers. A member that this node never talked to is given the benefit of the doubt.
+    private boolean runsValidator(PeerId peer) {
+        Host self = host;
+        if (self == null) {
+            return true;
+        }
+        Collection<String> protocols = peer.equals(self.id())
+                ? self.protocols()
+                : self.peer(peer).map(PeerInfo::protocols).orElse(Set.of());
+        return protocols.isEmpty() || protocols.stream().anyMatch(name -> name.startsWith("/mycelium/bft/"));
     }
 
     private static Keep keep(Arguments a) throws IOException {

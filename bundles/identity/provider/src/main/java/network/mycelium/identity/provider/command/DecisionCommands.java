@@ -7,11 +7,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberDecisions;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Proven;
 import network.mycelium.identity.Statement;
+import network.mycelium.identity.StatementDescriber;
 import network.mycelium.identity.Statements;
+import network.mycelium.identity.core.member.Exclusion;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -41,6 +44,9 @@ public final class DecisionCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Statements statements;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<StatementDescriber> describers = List.of();
 
     @Activate
     public DecisionCommands(@Reference NetworkIdentity identity) {
@@ -90,7 +96,7 @@ public final class DecisionCommands implements CommandGroup {
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         return switch (command) {
             case "exclude" -> exclude(a);
-            case "include" -> told(office().include(identity.named(a.word(0)).peer(), a.word(1, "")));
+            case "include" -> include(a);
             case "admit" -> admit(a);
             case "enter" ->
                 "This node is a member of %s."
@@ -104,7 +110,12 @@ public final class DecisionCommands implements CommandGroup {
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
-        return NetworkArguments.names(identity, kind);
+        return command.equals("include") && kind.equals("NAME") && statements != null
+                ? identity.members().stream()
+                        .filter(this::isExcluded)
+                        .map(Member::name)
+                        .toList()
+                : NetworkArguments.names(identity, kind);
     }
 
     private MemberDecisions office() {
@@ -121,6 +132,25 @@ public final class DecisionCommands implements CommandGroup {
             throw new UsageException("Somebody is excluded for 1 to %d days.".formatted(MAX_DAYS));
         }
         return told(office().exclude(identity.named(a.word(0)).peer(), a.word(1), new byte[0], Duration.ofDays(days)));
+    }
+
+    private Object include(Arguments a) throws Exception {
+        Member member = NetworkArguments.anyMember(identity, a.word(0));
+        if (!isExcluded(member)) {
+            throw new IllegalArgumentException(
+                    member.revoked()
+                            ? "%s is revoked, not excluded; `network readmit` lets it in again."
+                                    .formatted(member.name())
+                            : "%s is not excluded.".formatted(member.name()));
+        }
+        return told(office().include(member.peer(), a.word(1, "")));
+    }
+
+    private boolean isExcluded(Member member) {
+        Statements said = NetworkIdentity.needed(statements);
+        return member.keys()
+                .flatMap(key -> said.find(MemberDecisions.EXCLUSION, key.toString()).stream())
+                .anyMatch(exclusion -> Exclusion.excludes(exclusion.body()));
     }
 
     private Object admit(Arguments a) throws Exception {
@@ -154,6 +184,7 @@ public final class DecisionCommands implements CommandGroup {
         values.put("kind", said.kind());
         values.put("key", said.key());
         values.put("number", said.sequence());
+        values.put("detail", StatementDescriber.describe(describers, said));
         values.put("said", said.issued());
         values.put("holds by charter", proven.charter());
         values.put("signers", said.signers().stream().map(PeerId::toString).toList());

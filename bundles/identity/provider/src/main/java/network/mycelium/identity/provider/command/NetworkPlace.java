@@ -3,6 +3,7 @@ package network.mycelium.identity.provider.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Deed;
@@ -55,8 +56,18 @@ public final class NetworkPlace implements Readiness, CommandRecorder {
 
     @Override
     public String problem() {
-        return "This node belongs to a network and has not taken its place there. `node log --level ERROR` tells why;"
+        return "This node belongs to a network and has not taken its place there. Retry if it has just started."
+                + " Otherwise `node log --level ERROR` tells why;"
                 + " `network leave` forgets the network.";
+    }
+
+    @Override
+    public Optional<String> whyMissing() {
+        return Files.exists(genesis)
+                ? Optional.of(
+                        "This node is a member of a network, but the service for this command is still starting or has"
+                                + " failed. Retry in a moment; if it persists, see `node health`.")
+                : Optional.empty();
     }
 
     @Override

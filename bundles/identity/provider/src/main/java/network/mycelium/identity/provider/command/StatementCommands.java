@@ -5,10 +5,14 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statement;
+import network.mycelium.identity.StatementDescriber;
 import network.mycelium.identity.Statements;
+import network.mycelium.identity.Statements.Proposal;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
@@ -27,6 +31,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// What operators sign together: `network:proposals`, `approve`, `fallen`, `endorse`.
 @Component(service = CommandGroup.class)
 public final class StatementCommands implements CommandGroup {
+    private static final int BRIEF = 12;
+
     private final NetworkIdentity identity;
 
     // Only while the node is in a network.
@@ -35,6 +41,9 @@ public final class StatementCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Host host;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<StatementDescriber> describers = List.of();
 
     @Activate
     public StatementCommands(@Reference NetworkIdentity identity) {
@@ -46,8 +55,15 @@ public final class StatementCommands implements CommandGroup {
         return CommandList.of(
                         "network",
                         List.of(
-                                Command.of("proposals", "", "What waits for more signatures", 0, 0),
-                                Command.of("approve", "KIND KEY", "Sign a proposal", 2, 2),
+                                Command.of(
+                                        "proposals", "", "List what waits for more signatures, with its content", 0, 0),
+                                Command.of(
+                                                "approve",
+                                                "KIND KEY [--id ID]",
+                                                "Sign a proposal; --id chooses among several about the same",
+                                                2,
+                                                2)
+                                        .valued("--id"),
                                 Command.of(
                                         "export-proposal",
                                         "KIND KEY FILE",
@@ -66,16 +82,19 @@ public final class StatementCommands implements CommandGroup {
                 .allow(Access.READ_ONLY, "proposals", "fallen")
                 .usesKey("endorse", "approve")
                 .localOnly("export-proposal", "import-proposal")
-                .answers("[kind, key, number:integer, signers:texts]", "proposals", "fallen");
+                .answers(
+                        "[kind, key, number:integer, signers:texts, id, proposed by, state, detail:texts]", "proposals")
+                .answers("[kind, key, number:integer, signers:texts, detail:texts]", "fallen");
     }
 
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         Statements said = NetworkIdentity.needed(statements);
         return switch (command) {
-            case "proposals" -> table(said.proposals());
+            case "proposals" -> proposals(said);
             case "fallen" -> table(said.fallen());
-            case "approve" -> approve(said, a.word(0), a.word(1));
+            case "approve" ->
+                approve(said, a.word(0), a.word(1), a.option("--id", "").toLowerCase(Locale.ROOT));
             case "endorse" -> a.has("--signed-by") ? endorseAll(said, a.option("--signed-by", "")) : endorse(said, a);
             case "export-proposal" -> export(said, a);
             case "import-proposal" -> table(said.take(NetworkArguments.document(a.path(0))));
@@ -88,20 +107,58 @@ public final class StatementCommands implements CommandGroup {
         return NetworkArguments.names(identity, kind);
     }
 
-    private static Table table(List<Statement> all) {
-        Table table = Table.of("kind", "key", "number", "signers");
-        for (Statement s : all) {
+    private Table table(List<Statement> all) {
+        Table table = Table.of("kind", "key", "number", "signers", "detail");
+        all.forEach(s ->
+                table.row(s.kind(), s.key(), s.sequence(), signers(s), StatementDescriber.describe(describers, s)));
+        return table;
+    }
+
+    private static List<String> signers(Statement statement) {
+        return statement.signers().stream().map(PeerId::toString).toList();
+    }
+
+    private Table proposals(Statements said) {
+        Table table = Table.of("kind", "key", "number", "signers", "id", "proposed by", "state", "detail");
+        for (Proposal proposal : said.pending()) {
+            Statement s = proposal.statement();
+            List<String> names = s.signers().stream()
+                    .map(peer -> identity.member(peer).map(Member::name).orElse(peer.toString()))
+                    .toList();
             table.row(
                     s.kind(),
                     s.key(),
                     s.sequence(),
-                    s.signers().stream().map(PeerId::toString).toList());
+                    signers(s),
+                    brief(proposal),
+                    String.join(", ", names),
+                    proposal.state(),
+                    StatementDescriber.describe(describers, s));
         }
         return table;
     }
 
-    private static Object approve(Statements said, String kind, String key) throws Exception {
-        said.approve(kind, key);
+    private static String brief(Proposal proposal) {
+        return proposal.id().substring(0, Math.min(BRIEF, proposal.id().length()));
+    }
+
+    private Object approve(Statements said, String kind, String key, String id) throws Exception {
+        List<Proposal> rivals = said.pending().stream()
+                .filter(one -> one.approvable() && one.id().startsWith(id))
+                .filter(one -> one.statement().kind().equals(kind)
+                        && one.statement().key().equals(key))
+                .toList();
+        if (rivals.size() > 1) {
+            List<String> lines = rivals.stream()
+                    .map(one -> "  --id %s: %s"
+                            .formatted(
+                                    brief(one),
+                                    String.join(", ", StatementDescriber.describe(describers, one.statement()))))
+                    .toList();
+            throw new IllegalArgumentException("%d proposals are about the %s %s. Choose one:\n%s"
+                    .formatted(rivals.size(), kind, key, String.join("\n", lines)));
+        }
+        said.approve(kind, key, rivals.isEmpty() ? id : rivals.getFirst().id());
         return said.waits(kind, key) ? "Signed; others must sign as well." : "Signed; it holds now.";
     }
 

@@ -477,14 +477,20 @@ public final class NetworkStatements implements Statements {
 
     @Override
     public network.mycelium.identity.Statement approve(String kind, String key) throws IdentityException {
+        return approve(kind, key, "");
+    }
+
+    @Override
+    public network.mycelium.identity.Statement approve(String kind, String key, String id) throws IdentityException {
         awaitCompared();
         var register = new Register(kind, key);
         QuorumEngine engine = engines.get();
         if (engine != null && isQuorums(kind)) {
-            return vote(engine, register);
+            return vote(engine, register, id);
         }
         List<Held> waiting = documents.read(holding -> holding.proposals().stream()
                 .filter(p -> p.statement().register().equals(register))
+                .filter(p -> p.document().hash().toString().startsWith(id))
                 .filter(p ->
                         !p.operators().contains(signer.key()) && !p.validators().contains(signer.key()))
                 .sorted(Comparator.comparing((Held p) -> p.document().hash()).reversed())
@@ -508,11 +514,12 @@ public final class NetworkStatements implements Statements {
     }
 
     /// Where validators vote in one order, nobody signs before that is over.
-    private network.mycelium.identity.Statement vote(QuorumEngine engine, Register register) throws IdentityException {
-        Held proposal = documents
-                .read(holding -> holding.proposals().stream()
-                        .filter(p -> p.statement().register().equals(register))
-                        .max(Comparator.comparing((Held p) -> p.document().hash())))
+    private network.mycelium.identity.Statement vote(QuorumEngine engine, Register register, String id)
+            throws IdentityException {
+        Held proposal = unfinished().held().stream()
+                .filter(p -> p.statement().register().equals(register))
+                .filter(p -> p.document().hash().toString().startsWith(id))
+                .max(Comparator.comparing((Held p) -> p.document().hash()))
                 .orElseThrow(() -> new IdentityException(
                         Kind.NOT_FOUND,
                         "Nothing about the %s waits for validators here; `bft votes` shows what is voted on."
@@ -529,9 +536,11 @@ public final class NetworkStatements implements Statements {
             asked = voted.get(register);
         }
         boolean isAsked = asked != null
+                && !unfinished().isRefused(Document.statement(asked.toBytes()))
                 && documents.read(holding -> holding.holds(register)
-                        .filter(held -> held.statement().charter() >= asked.charter()
-                                && held.statement().sequence() >= asked.sequence())
+                        .filter(held -> held.statement().charter() > asked.charter()
+                                || held.statement().charter() == asked.charter()
+                                        && held.statement().sequence() >= asked.sequence())
                         .isEmpty());
         return isAsked || Statements.super.waits(kind, key);
     }
@@ -609,8 +618,16 @@ public final class NetworkStatements implements Statements {
 
     @Override
     public List<network.mycelium.identity.Statement> proposals() {
-        return documents.read(holding ->
-                holding.proposals().stream().map(MemberView::statement).toList());
+        return unfinished().held().stream().map(MemberView::statement).toList();
+    }
+
+    @Override
+    public List<Proposal> pending() {
+        return unfinished().describe(signer.key(), document -> checked(checks -> checks.statement(document)));
+    }
+
+    private PendingProposals unfinished() {
+        return new PendingProposals(documents, Optional.ofNullable(engines.get()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.view.MemberView;
@@ -62,6 +63,35 @@ public final class QuorumDocuments implements Quorum {
     @Override
     public byte[] draft(String kind, String key, byte[] body, Duration life) throws IdentityException {
         return statements.draft(new Register(kind, key), body, life).bytes();
+    }
+
+    @Override
+    public Optional<byte[]> reissued(byte[] document) throws IdentityException {
+        Statement old = parse(document).content();
+        return documents.read(holding -> {
+            int present = holding.charter().version();
+            boolean overtaken = holding.holds(old.register())
+                    .map(Held::statement)
+                    .filter(held -> held.charter() > old.charter()
+                            || held.charter() == old.charter() && held.sequence() >= old.sequence())
+                    .isPresent();
+            if (old.charter() >= present
+                    || overtaken
+                    || !holding.charter().rule(old.kind()).quorum()) {
+                return Optional.empty();
+            }
+            // Nothing about it holds under the present charter, so its sequence is the first.
+            return Optional.of(Statement.of(
+                            old.network(),
+                            old.register(),
+                            present,
+                            holding.tip().hash(),
+                            1,
+                            old.said(),
+                            old.expires(),
+                            old.body())
+                    .toBytes());
+        });
     }
 
     @Override

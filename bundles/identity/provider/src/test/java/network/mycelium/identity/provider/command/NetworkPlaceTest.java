@@ -56,4 +56,13 @@ class NetworkPlaceTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage("the disk is full");
     }
+
+    @Test
+    void a_member_is_not_told_that_it_belongs_to_no_network() throws Exception {
+        var place = new NetworkPlace(home);
+        assertThat(place.whyMissing()).isEmpty();
+        Files.createDirectories(home.resolve("state/network"));
+        Files.writeString(home.resolve("state/network/genesis"), "x");
+        assertThat(place.whyMissing()).hasValueSatisfying(why -> assertThat(why).contains("still starting"));
+    }
 }
