@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
@@ -287,6 +289,25 @@ class ShellIT {
             await().atMost(SOON)
                     .until(() -> !node.send("p2p", "topics").ok().out().contains("y "));
             assertThat(log(node.home)).contains("SHA256:").doesNotContain("ssh:operator");
+        }
+    }
+
+    @Test
+    void what_an_ssh_key_runs_ends_when_the_key_is_removed() throws Exception {
+        assumeTrue(!missing("ssh") && !missing("ssh-keygen"), "no SSH client is installed");
+        try (var node = sshNode();
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Path keys = keys(node, "");
+            Future<String> client = threads.submit(() -> ssh(node, "known", "p2p", "follow", "x", "--seconds", "3600"));
+            await().atMost(SOON)
+                    .until(() -> node.send("p2p", "topics").ok().out().contains("x "));
+
+            Files.writeString(keys, "");
+
+            await().atMost(SOON)
+                    .until(() -> !node.send("p2p", "topics").ok().out().contains("x "));
+            client.get();
+            assertThat(log(node.home)).contains("its key is no longer authorized");
         }
     }
 

@@ -9,7 +9,10 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     @AttributeDefinition(description = "Address to listen on; other than loopback only with tls")
     String host() default "127.0.0.1";
 
-    @AttributeDefinition(description = "Port to listen on; 0: any free one, told by http status and in run/http-port")
+    @AttributeDefinition(
+            description = "Port to listen on; 0: any free one, told by http status and in run/http-port",
+            min = "0",
+            max = "65535")
     int port() default 8680;
 
     @AttributeDefinition(description = "Whether to speak HTTPS")
@@ -30,6 +33,6 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     @AttributeDefinition(description = "Whether /metrics is for everybody; otherwise it takes a read-only token")
     boolean metrics_open() default false;
 
-    @AttributeDefinition(description = "Connections at once; others wait until one ends")
+    @AttributeDefinition(description = "Connections at once; others wait until one ends", min = "1")
     int max_connections() default 128;
 }

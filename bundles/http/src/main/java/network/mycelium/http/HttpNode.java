@@ -14,14 +14,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.http.access.AccessFilter;
 import network.mycelium.http.access.FailedAttempts;
 import network.mycelium.http.access.Origins;
 import network.mycelium.http.access.Tokens;
+import network.mycelium.http.command.LimitedPaths;
 import network.mycelium.http.server.Certificates;
 import network.mycelium.http.server.WebServer;
+import network.mycelium.node.command.CommandRunner;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.setting.UnusableSettings;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -33,11 +38,11 @@ import org.osgi.service.metatype.annotations.Designate;
 /// The HTTP server of this node, as its settings have it. Where they make no sense, or the port is taken, it does not
 /// listen, and `node health` says why; the bundle stays, so that mended settings are enough.
 @Component(
-        service = {HttpNode.class, HealthCheck.class},
+        service = {HttpNode.class, HealthCheck.class, UnusableSettings.class},
         immediate = true,
         configurationPid = HttpNode.PID)
 @Designate(ocd = HttpConfig.class)
-public final class HttpNode implements HealthCheck {
+public final class HttpNode implements HealthCheck, UnusableSettings {
     static final String PID = "network.mycelium.http";
     private static final Logger LOG = System.getLogger(HttpNode.class.getName());
 
@@ -52,14 +57,15 @@ public final class HttpNode implements HealthCheck {
     private Problem problem;
 
     @Activate
-    public HttpNode(BundleContext context, HttpConfig config, @Reference Tokens tokens) throws IOException {
+    public HttpNode(BundleContext context, HttpConfig config, @Reference Tokens tokens, @Reference CommandRunner runner)
+            throws IOException {
         Path home = Path.of(context.getProperty("mycelium.home"));
         this.config = config;
         this.tokens = tokens;
         this.state = home.resolve("state/http");
         this.portFile = home.resolve("run/http-port");
         try {
-            server = listen(context);
+            server = listen(context, runner);
             // As a whole: whoever waits for it reads it at once.
             AtomicFiles.write(portFile, Integer.toString(server.port()));
             LOG.log(Level.INFO, "HTTP listens on {0}", url());
@@ -72,7 +78,7 @@ public final class HttpNode implements HealthCheck {
         }
     }
 
-    private WebServer listen(BundleContext context) throws IOException, GeneralSecurityException {
+    private WebServer listen(BundleContext context, CommandRunner runner) throws IOException, GeneralSecurityException {
         InetAddress host = address(config.host());
         if (!config.tls() && !host.isLoopbackAddress()) {
             throw new IllegalArgumentException(
@@ -81,7 +87,12 @@ public final class HttpNode implements HealthCheck {
         if (config.port() < 0 || config.port() > 0xffff || config.max_connections() < 1) {
             throw new IllegalArgumentException("port is 0 to 65535, and max.connections at least 1.");
         }
-        var access = new AccessFilter(new Origins(List.of(config.hosts())), tokens, attempts, config.metrics_open());
+        var access = new AccessFilter(
+                new Origins(List.of(config.hosts())),
+                tokens,
+                attempts,
+                config.metrics_open(),
+                new LimitedPaths(runner));
         return new WebServer(context, host, config.port(), tls(), config.max_connections(), access);
     }
 
@@ -140,6 +151,14 @@ public final class HttpNode implements HealthCheck {
                     "Make these tokens anew, and take the lines out."));
         }
         return new Finding(server == null ? "not listening" : url(), problems);
+    }
+
+    @Override
+    public Map<String, String> unusable() {
+        return problem == null
+                ? Map.of()
+                : Stream.of("host", "port", "tls", "certificate", "key")
+                        .collect(Collectors.toMap(key -> PID + "/" + key, key -> problem.problem()));
     }
 
     @Deactivate

@@ -43,7 +43,8 @@ class HttpNodeTest {
         framework.start();
         try (InputStream opened = Files.newInputStream(file)) {
             var tokens = new Tokens(home.resolve("tokens"), Clock.systemUTC());
-            var node = new HttpNode(framework.getBundleContext(), config(), tokens);
+            var node = new HttpNode(
+                    framework.getBundleContext(), config(), tokens, new TestRunner(words -> TestRunner.answer(0, "")));
             assertThat(opened.readAllBytes()).asString().isEqualTo("before");
             assertThat(Files.readString(file)).matches("[1-9][0-9]*");
             node.close();

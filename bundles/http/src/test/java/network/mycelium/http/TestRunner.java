@@ -31,8 +31,10 @@ public final class TestRunner implements CommandRunner {
                                         .flags("--all")
                                         .valued("--lines"),
                                 Command.of("change", "NAME", "Changes", 0, 1),
+                                Command.of("ping", "", "Pings", 0, 0),
                                 Command.of("sign", "", "Signs", 0, 0)))
                 .allow(Access.READ_ONLY, "look")
+                .allow(Access.LIMITED, "ping")
                 .usesKey("sign"));
     }
 

@@ -21,6 +21,7 @@ import network.mycelium.http.access.AccessFilter;
 import network.mycelium.http.access.FailedAttempts;
 import network.mycelium.http.access.Origins;
 import network.mycelium.http.access.Tokens;
+import network.mycelium.http.command.LimitedPaths;
 import network.mycelium.http.server.WebServer;
 import network.mycelium.node.command.Access;
 import org.osgi.framework.Constants;
@@ -53,7 +54,12 @@ public final class TestWeb implements AutoCloseable {
                 0,
                 Optional.empty(),
                 maxConnections,
-                new AccessFilter(new Origins(List.of()), tokens, new FailedAttempts(() -> 0), false));
+                new AccessFilter(
+                        new Origins(List.of()),
+                        tokens,
+                        new FailedAttempts(() -> 0),
+                        false,
+                        new LimitedPaths(new TestRunner(words -> TestRunner.answer(0, "")))));
     }
 
     public ServiceRegistration<?> serve(String pattern, Servlet servlet) {

@@ -11,14 +11,15 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import network.mycelium.http.json.Replies;
 import network.mycelium.node.command.Access;
 
 /// What every request passes before a servlet of any bundle sees it: is it for this node, is it from a page of this
 /// node or from no page, and who asks. Reading takes a token with read-only access; all else at least standard access,
-/// and a servlet may ask for more. Open are `/healthz`, `/metrics` if a setting says so, and pages: what is read
-/// outside of `/api/` and `/metrics`.
+/// unless it is a command for limited access. A servlet may ask for more. Open are `/healthz`, `/metrics` if a setting
+/// says so, and pages: what is read outside of `/api/` and `/metrics`.
 public final class AccessFilter extends HttpFilter {
     private static final Logger LOG = System.getLogger(AccessFilter.class.getName());
     private static final long serialVersionUID = 1;
@@ -33,8 +34,12 @@ public final class AccessFilter extends HttpFilter {
     private final transient Tokens tokens;
     private final transient FailedAttempts attempts;
     private final boolean metricsOpen;
+    private final transient Predicate<String> limited;
 
-    public AccessFilter(Origins origins, Tokens tokens, FailedAttempts attempts, boolean metricsOpen) {
+    /// @param limited whether a path is that of a command for limited access
+    public AccessFilter(
+            Origins origins, Tokens tokens, FailedAttempts attempts, boolean metricsOpen, Predicate<String> limited) {
+        this.limited = limited;
         this.origins = origins;
         this.tokens = tokens;
         this.attempts = attempts;
@@ -90,8 +95,11 @@ public final class AccessFilter extends HttpFilter {
         return metrics ? metricsOpen : !path.equals("/api") && !path.startsWith("/api/");
     }
 
-    private static Access least(HttpServletRequest request) {
-        return READING.contains(request.getMethod()) ? Access.READ_ONLY : Access.STANDARD;
+    private Access least(HttpServletRequest request) {
+        if (READING.contains(request.getMethod())) {
+            return Access.READ_ONLY;
+        }
+        return limited.test(request.getRequestURI()) ? Access.LIMITED : Access.STANDARD;
     }
 
     private void refuse(HttpServletRequest request, HttpServletResponse response, boolean tried) throws IOException {

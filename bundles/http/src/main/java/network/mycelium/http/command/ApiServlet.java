@@ -20,6 +20,7 @@ import network.mycelium.node.command.CommandRunner.Answer;
 import network.mycelium.node.command.CommandRunner.Limits;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.node.command.ServiceMissingException;
 import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -132,9 +133,13 @@ public final class ApiServlet extends HttpServlet {
                 switch (answer.exit()) {
                     case 0 -> HttpServletResponse.SC_OK;
                     case UsageException.EXIT -> HttpServletResponse.SC_BAD_REQUEST;
+                    case ServiceMissingException.EXIT -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;
                     default -> 422;
                 };
         };
+        if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
+            response.setHeader("Retry-After", "1");
+        }
         // What is found to be wrong is data, too, such as that of `node health`.
         Replies.json(response, status, body(answer));
     }

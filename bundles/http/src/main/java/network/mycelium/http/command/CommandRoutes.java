@@ -64,8 +64,7 @@ final class CommandRoutes {
 
         /// What its caller's token must allow.
         Access access() {
-            Access least = reads() ? Access.READ_ONLY : Access.STANDARD;
-            return command.access().compareTo(least) > 0 ? command.access() : least;
+            return reads() ? Access.READ_ONLY : command.access();
         }
 
         String path() {

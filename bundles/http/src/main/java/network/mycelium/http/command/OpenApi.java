@@ -22,7 +22,7 @@ import network.mycelium.node.command.JsonText;
 /// from the commands that there are.
 final class OpenApi {
     private static final Logger LOG = System.getLogger(OpenApi.class.getName());
-    private static final List<String> ERRORS = List.of("400", "401", "403", "422", "429", "500", "504");
+    private static final List<String> ERRORS = List.of("400", "401", "403", "422", "429", "500", "503", "504");
     private static final List<String> BODY_ERRORS = List.of("408", "413", "415");
 
     private final CommandRoutes routes;

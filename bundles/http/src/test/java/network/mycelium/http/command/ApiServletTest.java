@@ -12,6 +12,7 @@ import network.mycelium.http.TestWeb;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandRunner.Answer;
 import network.mycelium.node.command.CommandRunner.End;
+import network.mycelium.node.command.ServiceMissingException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -146,5 +147,25 @@ class ApiServletTest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Test
+    void a_limited_token_runs_the_commands_for_limited_access_and_changes_nothing_else() throws Exception {
+        String limited = web.token("limited", Access.LIMITED);
+        web.serve("/api/v1/other/*", new ApiServlet(runner));
+
+        assertThat(web.post("/api/v1/test/ping", limited, "{}").statusCode()).isEqualTo(200);
+        assertThat(web.post("/api/v1/test/ping", reader, "{}").statusCode()).isEqualTo(403);
+        assertThat(web.post("/api/v1/test/change", limited, "{}").statusCode()).isEqualTo(403);
+        assertThat(web.post("/api/v1/other/test/ping", limited, "{}").statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void a_service_that_is_still_starting_gives_503() throws Exception {
+        HttpResponse<String> response = answering(TestRunner.answer(ServiceMissingException.EXIT, "{}"));
+
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
     }
 }

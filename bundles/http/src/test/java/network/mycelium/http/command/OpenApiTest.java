@@ -73,14 +73,14 @@ class OpenApiTest {
     }
 
     @Test
-    void what_does_something_has_them_in_a_body_and_takes_standard_access_at_least() {
+    void what_does_something_has_them_in_a_body_and_requires_the_access_of_its_command() {
         Operation load = described().getPaths().get("/node/load").getPost();
         Schema<?> schema =
                 load.getRequestBody().getContent().get("application/json").getSchema();
         assertThat(load.getRequestBody().getRequired()).isTrue();
         assertThat(schema.getProperties()).containsOnlyKeys("words", "options");
         assertThat(schema.getRequired()).containsExactly("words");
-        assertThat(load.getSecurity().getFirst()).containsEntry("token", List.of("standard"));
+        assertThat(load.getSecurity().getFirst()).containsEntry("token", List.of("limited"));
         assertThat(load.getResponses()).containsKeys("408", "413", "415");
     }
 

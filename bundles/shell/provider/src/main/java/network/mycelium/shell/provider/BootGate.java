@@ -121,6 +121,11 @@ public final class BootGate {
         }
     }
 
+    /// Waits until the node has joined its network after a start, for commands that may or may not need that.
+    void awaitReadiness() throws InterruptedException {
+        await(() -> List.copyOf(needs).stream().allMatch(BootGate::isReady));
+    }
+
     /// @return whether it came
     boolean await(BooleanSupplier there) throws InterruptedException {
         while (!there.getAsBoolean()) {

@@ -216,6 +216,10 @@ public final class GogoShell implements Shell {
         String[] name = called.command().name().split(":", 2);
         if (!CommandGroups.CORE.contains(name[0])) {
             boot.awaitAll();
+            // `network leave` must work on a node that cannot join, and Felix's commands need no network.
+            if (called.command().ours() && !name[0].equals("network")) {
+                boot.awaitReadiness();
+            }
         }
         boot.awaitNeeds(name[0], name[1]);
         if (CommandRecord.isRecorded(called.command(), user)) {

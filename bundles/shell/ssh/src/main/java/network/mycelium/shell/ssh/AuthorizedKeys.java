@@ -25,6 +25,7 @@ import org.apache.sshd.common.AttributeRepository.AttributeKey;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
+import org.apache.sshd.common.session.Session;
 import org.apache.sshd.server.auth.pubkey.PublickeyAuthenticator;
 import org.apache.sshd.server.session.ServerSession;
 
@@ -37,6 +38,8 @@ final class AuthorizedKeys implements PublickeyAuthenticator {
     private static final int MAX_FILE = 1 << 20;
     /// What the key of a session may do.
     static final AttributeKey<Grant> GRANT = new AttributeKey<>();
+
+    private static final AttributeKey<PublicKey> KEY = new AttributeKey<>();
 
     /// A key that is accepted.
     ///
@@ -55,13 +58,28 @@ final class AuthorizedKeys implements PublickeyAuthenticator {
     /// Called for keys that are only asked about too, before those that are proved: the last one counts.
     @Override
     public boolean authenticate(String username, PublicKey key, ServerSession session) {
-        InetAddress from = session.getIoSession().getRemoteAddress() instanceof InetSocketAddress socket
-                ? socket.getAddress()
-                : null;
-        Optional<Grant> grant = find(key, from, Instant.now());
+        Optional<Grant> grant = find(key, address(session), Instant.now());
+        session.setAttribute(KEY, key);
         session.removeAttribute(GRANT);
         grant.ifPresent(found -> session.setAttribute(GRANT, found));
         return grant.isPresent();
+    }
+
+    private static InetAddress address(Session session) {
+        return session.getIoSession().getRemoteAddress() instanceof InetSocketAddress socket
+                ? socket.getAddress()
+                : null;
+    }
+
+    /// Whether the key of a session that has logged in would get the same rights now.
+    boolean isStillValid(Session session) {
+        KeyOptions then = session.getAttribute(GRANT).options();
+        return find(session.getAttribute(KEY), address(session), Instant.now())
+                .map(Grant::options)
+                .filter(now -> now.access() == then.access()
+                        && now.command().equals(then.command())
+                        && now.terminal() == then.terminal())
+                .isPresent();
     }
 
     /// @param from where the key's owner is; null if that is not known

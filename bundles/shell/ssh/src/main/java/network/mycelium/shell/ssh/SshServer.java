@@ -36,7 +36,10 @@ public final class SshServer implements HealthCheck {
         @AttributeDefinition(description = "Address to listen on")
         String host() default "127.0.0.1";
 
-        @AttributeDefinition(description = "Port to listen on; 0: any free one, told in the log and in run/ssh-port")
+        @AttributeDefinition(
+                description = "Port to listen on; 0: any free one, told in the log and in run/ssh-port",
+                min = "0",
+                max = "65535")
         int port() default 8022;
     }
 
@@ -62,6 +65,7 @@ public final class SshServer implements HealthCheck {
             hostKey.setKeySize(256);
             server.setKeyPairProvider(hostKey);
             server.setPublickeyAuthenticator(keys);
+            server.addSessionListener(new KeyRevocationWatch(keys));
             server.setPasswordAuthenticator(null);
             server.setKeyboardInteractiveAuthenticator(null);
             server.setShellFactory(channel -> new SshSession(shell, places, ""));

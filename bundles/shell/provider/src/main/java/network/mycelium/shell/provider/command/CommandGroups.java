@@ -16,9 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
+import network.mycelium.node.command.Readiness;
+import network.mycelium.node.command.ServiceMissingException;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.shell.provider.script.ScriptSession;
@@ -54,6 +57,9 @@ public final class CommandGroups {
 
     private final Map<String, Registered> registered = new HashMap<>();
     private boolean core;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Readiness> readiness = List.of();
 
     /// A group, and what it said that its commands are.
     private record Brought(CommandGroup group, CommandList list) {}
@@ -202,8 +208,7 @@ public final class CommandGroups {
     }
 
     /// Who asks for JSON gets the error as JSON too.
-    private static Object answer(
-            String scope, CommandGroup group, Command command, CommandSession session, List<Object> given)
+    private Object answer(String scope, CommandGroup group, Command command, CommandSession session, List<Object> given)
             throws Exception {
         try {
             return run(scope, group, command, session, given);
@@ -211,6 +216,12 @@ public final class CommandGroups {
             throw e;
         } catch (UsageException e) {
             throw failure(e, e.getMessage() + "\nUsage: " + usage(scope, command), given);
+        } catch (ServiceMissingException e) {
+            throw readiness.stream()
+                    .flatMap(one -> one.whyMissing().stream())
+                    .findFirst()
+                    .map(why -> failure(new CommandException(ServiceMissingException.EXIT, why), why, given))
+                    .orElseGet(() -> failure(e, e.getMessage(), given));
         } catch (Exception e) {
             throw failure(e, Commands.message(e), given);
         }
