@@ -70,6 +70,12 @@ test('desired stands beside actual', () => {
   assert.deepEqual([...one?.versions ?? []], [['1.0.0', 2]]);
 });
 
+test('a component on fewer nodes than directed is not shown as well', () => {
+  const directive = { component: 'greeter', versions: '', on: '3', 'not followed': '' } as DirectiveRow;
+  const [one] = directed([directive], [{ ...difference('a', ''), runs: '1.0.0' }]);
+  assert.deepEqual([one?.condition, one?.problem], ['warn', '2 of 3 have no node']);
+});
+
 test('links are told by either end, once, and never to who is silent', () => {
   const name = (text: string): Partial<MemberRow & NodeRow> => ({ peer: `peer-${text}` });
   const all = members(

@@ -99,7 +99,8 @@ const answers: Record<string, unknown> = COUNT === 0 ? { 'network/members': [], 
     view: 18_244, leader: name(1), height: 18_231, 'voted on': 0, fences: 2,
   },
   'bft/validators': [0, 1, 2, 3].filter((i) => i < COUNT).map((i) => ({
-    node: name(i), peer: peer(i), heard: !silent(i), score: silent(i) ? 0.82 : 0.99, agreed: 412, against: 1,
+    node: name(i), peer: peer(i), state: silent(i) ? 'is unreachable' : 'votes',
+    heard: !silent(i), score: silent(i) ? 0.82 : 0.99, agreed: 412, against: 1,
       absent: silent(i) ? 31 : 0,
   })),
   'spore/status': [

@@ -62,6 +62,7 @@ export interface GuestRow { guest: string; state: string; backup: string; epochs
 export interface ReplicaRow { cid: string; name: string; kept: number; wanted: number; nodes: string[] }
 export interface ValidatorRow {
   node: string; peer: string; heard: boolean; score: number; agreed: number; against: number; absent: number;
+  state: string;
 }
 export interface SporeRow { spore: string; authority: number; state: string; 'age seconds': number | null }
 export interface SporeMemberRow { node: string; peer: string; role: string }

@@ -31,6 +31,8 @@ const SCHEDULE: Record<Path, [seconds: number, ...events: string[]]> = {
 /** A command that is not there is asked for again so seldom, unless a component came. */
 const MISSING_SECONDS = 60;
 
+const EXPECTED = /belongs to no network|has no validators/;
+
 type Row<P extends Path> = Answers[P] extends (infer R)[] ? R : never;
 
 interface Held { text: string; value?: unknown; missing: boolean; problem: string; due: number; asked: boolean }
@@ -70,6 +72,19 @@ export class State {
   /** Why there is no answer, in the node's words. */
   problem(path: Path): string {
     return this.held.get(path)?.problem ?? '';
+  }
+
+  /** The same as a sentence, unless the command is only not loaded, or needs a network that the node has not joined. */
+  failure(path: Path): string {
+    const problem = this.problem(path);
+    return problem && !this.isMissing(path) && !EXPECTED.test(problem)
+      ? `${path.replace('/', ' ')} failed: ${problem}`
+      : '';
+  }
+
+  /** All of those. */
+  failures(): string[] {
+    return [...this.held.keys()].map((path) => this.failure(path)).filter(Boolean);
   }
 
   /** Asks for all that is old. Ends when all has been answered. */
@@ -133,4 +148,4 @@ export class State {
   }
 }
 
-const MOST_EVENTS = 1000;
+export const MOST_EVENTS = 1000;

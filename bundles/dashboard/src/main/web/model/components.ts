@@ -31,6 +31,8 @@ export function directed(directives: DirectiveRow[], status: StatusRow[]): Direc
     const differences = own.filter((row) => row.difference !== '');
     const versions = new Map<string, number>();
     own.filter((row) => row.runs).forEach((row) => versions.set(row.runs, (versions.get(row.runs) ?? 0) + 1));
+    // Not a number for `all` and `demand`.
+    const unplaced = Number(directive.on) - own.filter((row) => row.wanted !== 'no').length;
     return {
       component: directive.component,
       wanted: concerned.find((row) => row.wanted !== 'no')?.wanted ?? (directive.versions || 'any'),
@@ -40,8 +42,8 @@ export function directed(directives: DirectiveRow[], status: StatusRow[]): Direc
       silent: concerned.length - own.length,
       versions,
       differences,
-      problem: directive['not followed'],
-      condition: condition(differences, directive['not followed']),
+      problem: directive['not followed'] || (unplaced > 0 ? `${unplaced} of ${directive.on} have no node` : ''),
+      condition: unplaced > 0 ? 'warn' : condition(differences, directive['not followed']),
       directive,
     };
   });

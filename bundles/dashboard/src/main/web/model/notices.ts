@@ -9,7 +9,8 @@ export interface Notice { condition: Condition; text: string; detail: string; se
 
 /** The gravest first. */
 export function notices(state: State, members: Member[]): Notice[] {
-  const all = [...ofMembers(state, members), ...ofComponents(state), ...ofServices(state), ...ofNode(state)];
+  const all = [...ofMembers(state, members), ...ofComponents(state), ...ofServices(state),
+    ...ofNode(state, members), ...ofFailures(state)];
   const order: Condition[] = ['bad', 'warn', 'busy', 'idle', 'well'];
   return all.sort((a, b) => order.indexOf(a.condition) - order.indexOf(b.condition));
 }
@@ -23,7 +24,7 @@ function ofMembers(state: State, members: Member[]): Notice[] {
   }
   const voters = state.get('bft/status')?.silent;
   if (Array.isArray(voters) && voters.length > 0) {
-    const text = `${count(voters.length, 'validator')} silent`;
+    const text = `${count(voters.length, 'validator')} not voting`;
     all.push({ condition: 'warn', text, detail: some(voters.map(String)), section: 'consensus' });
   }
   const waiting = state.rows('network/proposals');
@@ -68,8 +69,14 @@ function ofServices(state: State): Notice[] {
 }
 
 /** What the node finds wrong with itself; that members are silent was said. */
-function ofNode(state: State): Notice[] {
+function ofNode(state: State, members: Member[]): Notice[] {
+  const anySilent = members.some((member) => member.condition === 'bad');
   return state.rows('node/health')
-    .filter((row) => !row.well && row.check !== 'network')
+    .filter((row) => !row.well && !(anySilent && row.check === 'network' && /^(silent|unreachable)/.test(row.problem)))
     .map((row) => ({ condition: 'warn', text: row.problem, detail: row.do, section: 'node' }));
+}
+
+/** What the page could not find out must not look like good news. */
+function ofFailures(state: State): Notice[] {
+  return state.failures().map((text) => ({ condition: 'warn', text, detail: '', section: 'node' }));
 }

@@ -24,7 +24,7 @@ export class Header {
     this.element = h('header', { class: 'page' },
       h('div', { class: 'line' }, this.name, this.figures, this.live, this.search,
         button('Theme', 'Dark or light (t)', theme.turn, 'quiet'),
-        button('Leave', 'Forget the token', () => {
+        button('Sign out', 'Forget the token', () => {
           forget();
           location.reload();
         }, 'quiet')),

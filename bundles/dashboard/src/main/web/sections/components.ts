@@ -36,7 +36,8 @@ export function components(state: State, ask: Ask): Section {
           `${row.right} of ${row.all}`),
       },
       {
-        head: 'Differences', text: differences,
+        head: 'Differences', text: (row) => differences(row),
+        whole: (row) => differences(row, Infinity),
         show: (row) => h('span', {}, mark(row.condition, differences(row) || 'none'),
           row.silent > 0 && h('span', { class: 'soft' }, `; ${row.silent.toLocaleString()} not heard`)),
       },
@@ -48,9 +49,9 @@ export function components(state: State, ask: Ask): Section {
   });
 }
 
-function differences(row: Directed): string {
+function differences(row: Directed, most?: number): string {
   const reasons = groupBy(row.differences, (one) => one.difference);
-  const all = [...reasons].map(([reason, rows]) => `${some(rows.map((one) => one.node))}: ${reason}`);
+  const all = [...reasons].map(([reason, rows]) => `${some(rows.map((one) => one.node), most)}: ${reason}`);
   return [row.problem, ...all].filter(Boolean).join('; ');
 }
 

@@ -19,7 +19,7 @@ export function consensus(state: State): Section {
       const silent = Array.isArray(status.silent) ? status.silent.map(String) : [];
       return [facts([
         ['Height', text('height')], ['View', text('view')], ['Leader', text('leader')],
-        ['Silent', status.silent === undefined ? ''
+        ['Not voting', status.silent === undefined ? ''
           : mark(silent.length > 0 ? 'warn' : 'well', silent.join(', ') || 'nobody')],
         ['Needed', status.needed === undefined ? '' : `${text('needed')} of ${text('validators')}`],
         ['Voted on', text('voted on')], ['This node', text('this node')],
@@ -29,8 +29,8 @@ export function consensus(state: State): Section {
     columns: [
       { head: 'Validator', text: (row) => row.node },
       {
-        head: 'State', text: (row) => (row.heard ? 'heard' : 'silent'),
-        show: (row) => mark(row.heard ? 'well' : 'bad', row.heard ? 'heard' : 'silent'),
+        head: 'State', text: (row) => row.state,
+        show: (row) => mark(row.heard ? 'well' : 'bad', row.state),
       },
       { head: 'Score', kind: 'number', text: (row) => row.score.toFixed(2), order: (row) => row.score },
       { head: 'Agreed', kind: 'number', text: (row) => String(row.agreed), order: (row) => row.agreed },

@@ -24,12 +24,17 @@ export function members(state: State, all: () => Member[], choose: (peer: string
       },
       { head: 'Roles', text: (row) => row.roles.join(', ') },
       { head: 'Labels', minor: true, text: (row) => [...row.labels].map((label) => label.join('=')).join(', ') },
-      { head: 'Runs', text: (row) => some(row.running.map((one) => `${one.component} ${one.version}`), 4) },
-      { head: 'Access', minor: true, text: (row) => row.access },
-      { head: 'Member since', kind: 'short', minor: true, text: (row) => time(row.issued) },
-      { head: 'Peer', minor: true, kind: 'code', text: (row) => brief(row.peer) },
+      { head: 'Runs', text: (row) => some(runs(row), 4), whole: (row) => runs(row).join(', ') },
+      { head: 'Access', kind: 'short', minor: true, text: (row) => row.access },
+      { head: 'Member since', kind: 'short', minor: true, text: (row) => time(row.issued), whole: (row) => row.issued },
+      { head: 'Peer', minor: true, kind: 'code', text: (row) => brief(row.peer), whole: (row) => row.peer },
     ],
   });
+}
+
+function runs(member: Member): string[] {
+  return member.running.map((one) =>
+    [one.component, one.version, one.state !== 'ACTIVE' && one.state.toLowerCase()].filter(Boolean).join(' '));
 }
 
 /** What is wrong with a member, and since when if that was seen. */

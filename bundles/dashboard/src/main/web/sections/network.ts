@@ -14,11 +14,14 @@ import { button, facts, panel } from '../view/panel.ts';
 import { brief, time } from '../view/words.ts';
 import { condition } from './members.ts';
 
+const FIRST_NOTICES = 12;
+
 /** The graph, and beside it what needs attention, or the member that was chosen. */
 export interface Network extends Section { choose(peer: string): void }
 
 export function network(state: State, members: () => Member[], ask: Ask): Network {
   let chosen = '';
+  let most = FIRST_NOTICES;
   let connected: Link[] = [];
   const label = h('select', { 'aria-label': 'Group members by', change: () => draw() });
   const graph = new Graph((peer) => {
@@ -43,9 +46,14 @@ export function network(state: State, members: () => Member[], ask: Ask): Networ
     const all = notices(state, members());
     return [
       h('h3', {}, all.length > 0 ? 'Needs attention' : 'All is as it should be'),
-      all.length > 0 && h('ul', { class: 'notices' }, ...all.slice(0, 12).map((one) => h('li', {},
+      all.length > 0 && h('ul', { class: 'notices' }, ...all.slice(0, most).map((one) => h('li', {},
         h('a', { href: `#${one.section}` }, mark(one.condition, one.text)),
         one.detail && h('p', { class: 'soft' }, one.detail)))),
+    all.length > most && button(`Show all ${all.length.toLocaleString()}`, 'Show everything that needs attention',
+        () => {
+          most = Infinity;
+          beside();
+        }, 'quiet'),
     ].filter((child) => child !== false);
   }
 
@@ -97,7 +105,7 @@ function details(state: State, member: Member, connected: Link[], ask: Ask, clos
       ['Access', member.access],
       ['Labels', [...member.labels].map((one) => one.join('=')).join(', ')],
       ['Member since', time(member.issued)],
-      ['Links', degree],
+      ['Links drawn', degree],
       ['Peer', h('code', { title: member.peer }, brief(member.peer))],
     ]),
     h('h4', {}, 'Runs'),

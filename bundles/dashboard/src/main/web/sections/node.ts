@@ -12,7 +12,7 @@ export function node(state: State): Section {
     title: 'This node',
     needs: ['node/status', 'node/health'],
     rows: () => [...state.rows('node/health')].sort((a, b) => Number(a.well) - Number(b.well)),
-    key: (row) => row.check,
+    key: (row) => `${row.check} ${row.problem}`,
     empty: '',
     above: () => {
       const status = state.get('node/status') ?? {};

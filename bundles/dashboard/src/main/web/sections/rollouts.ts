@@ -48,10 +48,11 @@ function rollout(state: State, rows: WaveRow[]): HTMLElement {
   const done = rows.filter((row) => row.state === 'runs').length;
   const course = state.rows('network/directives').find((row) => row.component === component)?.['not followed'];
   const waves = [...groupBy(rows, (row) => String(row.wave)).values()];
+  const overall = rows.some((row) => look(row.state) === 'bad') ? 'bad' : done === rows.length ? 'well' : 'busy';
   return h('article', {},
     h('h3', {}, component, ' ', h('span', { class: 'soft' }, `${from || 'before'} → ${to}`)),
     paused ? mark('warn', 'paused')
-      : mark(done === rows.length ? 'well' : 'busy', `${done} of ${rows.length} members`),
+      : mark(overall, `${done} of ${rows.length} members`),
     h('ol', { class: 'waves' }, ...waves.map((wave, i) => h('li', {},
       h('span', { class: 'soft' }, `Wave ${i + 1}`),
       waves.some((one) => one.length > SQUARES) ? shares(wave) : h('span', { class: 'cells' }, ...wave.map(square))))),

@@ -36,7 +36,7 @@ export function services(state: State, ask: Ask): Section {
         show: (row) => h('span', { class: 'share' },
           meter(share(row), 1, share(row) < 1 ? 'warn' : 'well'), row.replicas.replace('/', ' of ')),
       },
-      { head: 'On', text: (row) => some(row.nodes, 6) },
+      { head: 'On', text: (row) => some(row.nodes, 6), whole: (row) => row.nodes.join(', ') },
       { head: 'Address', kind: 'code', text: (row) => row.ports.map((port) => `${row.address}:${port}`).join(', ') },
       { head: 'Image', minor: true, kind: 'code', text: (row) => `${row.image} (${row.revision})` },
       {

@@ -35,7 +35,7 @@ export function storage(state: State): Section {
         order: (row) => row.kept / (row.wanted || 1),
         show: (row) => mark(row.kept < row.wanted ? 'warn' : 'well', `${row.kept} of ${row.wanted}`),
       },
-      { head: 'On', text: (row) => some(row.nodes, 4) },
+      { head: 'On', text: (row) => some(row.nodes, 4), whole: (row) => row.nodes.join(', ') },
       {
         head: 'CID', kind: 'code', minor: true, text: (row) => row.cid,
         show: (row) => h('span', { title: row.cid }, brief(row.cid)),

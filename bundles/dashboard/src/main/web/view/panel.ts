@@ -60,7 +60,10 @@ export function listing<R>(state: State, what: Listing<R>): Section {
       table.update(rows);
       table.element.hidden = rows.length === 0;
       save.hidden = rows.length === 0;
-      empty.hidden = rows.length > 0;
+      // No rows because of an error is not the same as no rows.
+      const failure = what.needs.map((path) => state.failure(path)).find(Boolean);
+      empty.textContent = failure ?? what.empty;
+      empty.hidden = rows.length > 0 && !failure;
       above.replaceChildren(...(what.above?.(state) ?? []));
     },
   };

@@ -3,8 +3,10 @@ import { csv, download } from './download.ts';
 
 export interface Column<R> {
   head: string;
-  /** What stands in the cell, in the file, and what is searched; the cell is made anew when it changes. */
+  /** What stands in the cell; the cell is made anew when it changes. */
   text(row: R): string;
+  /** The whole value, where the text is shortened: for the file, the search and the tooltip. */
+  whole?(row: R): string;
   /** How it is shown, if not as that text. */
   show?(row: R): Node;
   /** By what it is known that it must be shown anew, if not by its text. */
@@ -53,13 +55,13 @@ export class Table<R> {
   }
 
   save(): void {
-    const texts = this.wanted().map((row) => this.columns.map((column) => column.text(row)));
+    const texts = this.wanted().map((row) => this.columns.map((column) => whole(column, row)));
     download(`${this.name}.csv`, 'text/csv', csv([this.columns.map((column) => column.head), ...texts]));
   }
 
   private wanted(): R[] {
     const found = this.filter
-      ? this.rows.filter((row) => this.columns.some((column) => column.text(row).toLowerCase().includes(this.filter)))
+      ? this.rows.filter((row) => this.columns.some((column) => whole(column, row).toLowerCase().includes(this.filter)))
       : this.rows;
     const sorted = this.sorted;
     if (!sorted) {
@@ -105,6 +107,9 @@ export class Table<R> {
     }
     const { row: element, versions } = known;
     this.columns.forEach((column, i) => {
+      if (column.whole) {
+        element.children[i]?.setAttribute('title', column.whole(row));
+      }
       const version = (column.version ?? column.text)(row);
       if (versions[i] !== version) {
         versions[i] = version;
@@ -137,6 +142,10 @@ export class Table<R> {
     this.most = Infinity;
     this.draw();
   }
+}
+
+function whole<R>(column: Column<R>, row: R): string {
+  return (column.whole ?? column.text)(row);
 }
 
 function kind<R>(column: Column<R>): string {

@@ -48,6 +48,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = CommandGroup.class)
 public final class OrderCommands implements CommandGroup {
     private static final int PATIENCE_SECONDS = 10;
+    private static final String UNKNOWN = "Nothing is known here of what became";
     private static final Pattern DONE = Pattern.compile("exit \\d{1,10} at (\\d{4}-\\d\\d-\\d\\dT[0-9:.]{5,20}Z)");
 
     private final NetworkIdentity identity;
@@ -215,8 +216,7 @@ public final class OrderCommands implements CommandGroup {
         Outcome outcome = NetworkIdentity.needed(orders)
                 .outcome(id)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "Nothing is known here of what became of order %s; `network orders` shows those that hold."
-                                .formatted(id)));
+                        "%s of order %s; `network orders` shows those that hold.".formatted(UNKNOWN, id)));
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("exit", outcome.exit());
         data.put("done", outcome.done());
@@ -244,16 +244,18 @@ public final class OrderCommands implements CommandGroup {
             asked.put(name(peer) + "\n" + peer, answer);
             Thread.ofVirtual().name("outcome of " + peer).start(() -> answer.complete(ask(peer, id)));
         }
-        Table table = Table.of("node", "outcome", "done", "output");
+        Table table = Table.of("node", "outcome", "done", "output", "problem");
         for (Map.Entry<String, CompletableFuture<String>> entry : asked.entrySet()) {
             String[] answer = answer(entry.getValue()).split("\\R", 2);
             Optional<Instant> done = done(answer[0]);
+            String output = answer.length == 2 ? answer[1] : "";
             if (order.isPresent() || done.isPresent()) {
                 table.row(
                         entry.getKey().split("\n", 2)[0],
                         done.isPresent() ? answer[0].split(" at ", 2)[0] : answer[0],
                         done,
-                        answer.length == 2 ? answer[1] : "");
+                        output,
+                        answer[0].startsWith("exit 0 ") ? "" : output);
             }
         }
         if (order.isEmpty() && table.rows().isEmpty()) {
@@ -285,13 +287,14 @@ public final class OrderCommands implements CommandGroup {
     private String ask(PeerId peer, String id) {
         var out = new ByteArrayOutputStream();
         try {
-            if (remote.run(peer, List.of("network", "outcome", id), out, java.io.OutputStream.nullOutputStream())
-                    != 0) {
-                return "not done yet";
+            var error = new ByteArrayOutputStream();
+            if (remote.run(peer, List.of("network", "outcome", id), out, error) != 0) {
+                String why = error.toString(StandardCharsets.UTF_8).strip();
+                return why.startsWith(UNKNOWN) ? "not done yet" : "refuses to tell\n" + why;
             }
             return out.toString(StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
-            return "not reached: " + e.getMessage();
+            return "not reached\n" + e.getMessage();
         }
     }
 }

@@ -21,6 +21,7 @@ import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.trust.Aspect;
+import network.mycelium.trust.Evidence;
 import network.mycelium.trust.Outcome;
 import network.mycelium.trust.Standing;
 import network.mycelium.trust.Trust;
@@ -55,7 +56,13 @@ public final class TrustCommands implements CommandGroup {
                         "trust",
                         List.of(
                                 Command.of("list", "", "How far this node trusts whom", 0, 0),
-                                Command.of("why", "WHO", "By what evidence", 1, 1),
+                                Command.of(
+                                                "why",
+                                                "WHO [--limit N] [--offset N]",
+                                                "Show a score and its evidence, the latest 20 by default",
+                                                1,
+                                                1)
+                                        .valued("--limit", "--offset"),
                                 Command.of(
                                         "report",
                                         "WHO ASPECT OUTCOME WORDS",
@@ -71,7 +78,7 @@ public final class TrustCommands implements CommandGroup {
                 .allow(Access.READ_ONLY, "list", "why")
                 .usesKey("report", "limit")
                 .answers("[who, score:number, lowerBound:number, evidence:integer]", "list")
-                .answers("{who, score:number, lowerBound:number, evidence:records, ...}", "why");
+                .answers("{who, score:number, lowerBound:number, evidence:records, more:integer, ...}", "why");
     }
 
     @Override
@@ -96,7 +103,7 @@ public final class TrustCommands implements CommandGroup {
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         return switch (command) {
             case "list" -> list();
-            case "why" -> why(subject(a.word(0)));
+            case "why" -> why(subject(a.word(0)), a.number("--offset", 0), a.number("--limit", SHOWN));
             case "report" -> report(a);
             case "limit" -> limit(a);
             default -> throw new IllegalArgumentException("There is no command " + command);
@@ -126,7 +133,10 @@ public final class TrustCommands implements CommandGroup {
         return Math.round(value * 100) / 100.0;
     }
 
-    private Shown why(PeerId subject) {
+    private Shown why(PeerId subject, int offset, int limit) {
+        if (offset < 0 || limit < 1) {
+            throw new UsageException("--limit is 1 or more, and --offset 0 or more.");
+        }
         Standing standing = trust.of(subject);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("who", name(subject));
@@ -134,12 +144,17 @@ public final class TrustCommands implements CommandGroup {
         values.put("lowerBound", rounded(standing.lowerBound()));
         standing.terms().forEach((aspect, term) -> values.put(text(aspect), rounded(term)));
         Table evidence = Table.of("time", "aspect", "outcome", "what");
-        trust.evidence(subject).stream()
-                .limit(SHOWN)
+        List<Evidence> all = trust.evidence(subject);
+        all.stream()
+                .skip(offset)
+                .limit(limit)
                 .forEach(e -> evidence.row(e.time(), text(e.aspect()), text(e.outcome()), e.what()));
         String text = Table.single(values).text() + "\n\n" + evidence.text();
         values.put("evidence", evidence);
-        return new Shown(text, values);
+        int shown = offset + evidence.rows().size();
+        int more = Math.max(0, all.size() - shown);
+        values.put("more", more);
+        return new Shown(more == 0 ? text : "%s\n%d more: add --offset %d".formatted(text, more, shown), values);
     }
 
     /// Whoever the charter names for that decides it, for all nodes.

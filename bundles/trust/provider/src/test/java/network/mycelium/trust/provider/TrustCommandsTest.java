@@ -91,4 +91,17 @@ class TrustCommandsTest {
         assertThat(shell.group().names("OUTCOME", "report", List.of())).contains("absent");
         assertThat(shell.group().names("WHO", "why", List.of())).containsExactly("oak");
     }
+
+    @Test
+    void a_cut_list_of_evidence_says_so_and_can_be_paged() {
+        shell.run("trust", "report", "oak", "accuracy", "wrong", "first");
+        shell.run("trust", "report", "oak", "reliability", "absent", "second");
+
+        assertThat(shell.run("trust", "why", "oak", "--limit", "1").out())
+                .contains("second", "1 more: add --offset 1")
+                .doesNotContain("first");
+        assertThat(shell.run("trust", "why", "oak", "--offset", "1").out())
+                .contains("first")
+                .doesNotContain("second", "more");
+    }
 }

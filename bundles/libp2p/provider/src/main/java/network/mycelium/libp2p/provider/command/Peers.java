@@ -24,6 +24,7 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
+import network.mycelium.node.command.UsageException;
 
 /// What the commands of scope `p2p` do on a node that is on the network.
 record Peers(Host host, PubSub pubSub) {
@@ -126,12 +127,20 @@ record Peers(Host host, PubSub pubSub) {
     private Object ping(Arguments arguments) throws Exception {
         PeerId peer = arguments.word(0, PeerId::parse);
         Table table = Table.of("ping", "milliseconds");
-        int count = Math.clamp(arguments.number("--count", 3), 1, MAX_PINGS);
+        int count = number(arguments, "--count", 3, MAX_PINGS);
         for (int i = 1; i <= count; i++) {
             double millis = host.ping(peer, Duration.ofSeconds(10)).toNanos() / 1e6;
             table.row(i, Math.round(millis * 1000) / 1000.0);
         }
         return table;
+    }
+
+    private static int number(Arguments arguments, String option, int otherwise, int most) {
+        int number = arguments.number(option, otherwise);
+        if (number < 1 || number > most) {
+            throw new UsageException("Invalid %s %d: expected 1 to %d.".formatted(option, number, most));
+        }
+        return number;
     }
 
     private Object protocols(Arguments arguments) {
@@ -190,10 +199,13 @@ record Peers(Host host, PubSub pubSub) {
     }
 
     private Object follow(Arguments arguments, PrintStream out) throws Exception {
-        int seconds = Math.clamp(arguments.number("--seconds", 60), 1, 86_400);
-        var left = new CountDownLatch(Math.clamp(arguments.number("--count", Integer.MAX_VALUE), 1, Integer.MAX_VALUE));
+        int seconds = number(arguments, "--seconds", 60, 86_400);
+        var left = new CountDownLatch(number(arguments, "--count", Integer.MAX_VALUE, Integer.MAX_VALUE));
         try (Topic topic = pubSub.join(arguments.word(0))) {
             topic.subscribe(message -> {
+                if (left.getCount() == 0) {
+                    return;
+                }
                 String text = new String(message.data(), StandardCharsets.UTF_8);
                 out.println(
                         arguments.has("--json")
