@@ -5,6 +5,8 @@ import static network.mycelium.testkit.TestNetwork.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,6 +89,57 @@ class ApplyIT {
             Files.writeString(file, "{\"name\": \"test\"}");
             assertThat(agreed(founder, "--prune")).contains("- directives greeter: done");
             await().atMost(SOON).until(() -> !greets(other));
+        }
+    }
+
+    @Test
+    void a_file_or_a_setting_with_a_fault_signs_nothing_and_an_unusable_value_shows_in_status() throws Exception {
+        Path file = Files.writeString(temp.resolve("faulty.json"), """
+                {"name": "faulty",
+                 "roles": {"keeper": {"components": ["trsut"]}},
+                 "directives": {
+                   "greeter": {},
+                   "greter": {},
+                   "trust": {"labels": {"site": "moon"}},
+                   "ipfs": {"set": {"quota": "lots"}},
+                   "http": {"set": {"port": 70000}},
+                   "ssh": {"set": {"prot": 1}}}}
+                """);
+        try (var network = new TestNetwork(temp);
+                var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            NodeProcess founder = network.founder();
+            for (String option : List.of("--plan", "--yes")) {
+                NodeProcess.Answer answer = founder.send("network", "apply", file.toString(), option);
+                assertThat(answer.exit()).isEqualTo(1);
+                assertThat(answer.err())
+                        .contains("line 2, roles.keeper.components: No index lists trsut")
+                        .contains("line 5, directives.greter: No index lists greter")
+                        .contains("line 6, directives.trust: It selects no member")
+                        .contains("line 7, directives.ipfs: quota takes a size")
+                        .contains("line 8, directives.http: port takes a whole number from 0 to 65535")
+                        .contains("line 9, directives.ssh: it has no setting prot")
+                        .contains("Nothing was changed.");
+            }
+            assertThat(founder.send("network", "direct", "ipfs", "--set", "quota=lots")
+                            .err())
+                    .contains("quota takes a size");
+            for (String setting : List.of("listen=nonsense", "max.connections=-5", "announce=node.example.org:4001")) {
+                assertThat(founder.send("node", "config", "network.mycelium.libp2p", setting)
+                                .err())
+                        .contains(setting.substring(0, setting.indexOf('=')) + " takes ");
+            }
+            assertThat(rows(founder, "network", "directives")).isEmpty();
+
+            Files.writeString(file, """
+                    {"name": "sound",
+                     "roles": {"later": {"components": ["greeter"], "auto": true, "uptime": 600}},
+                     "directives": {"trust": {"roles": ["later"]}, "http": {"set": {"port": %d}}}}
+                    """.formatted(taken.getLocalPort()));
+            founder.send("network", "apply", file.toString(), "--yes").ok();
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(
+                                    founder.send("network", "status").ok().out())
+                            .contains("not set as directed: HTTP does not listen"));
         }
     }
 }

@@ -34,6 +34,6 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(
             description = "Devices for instances that this node does not find by itself, each KIND=COUNT, as fpga=2;"
-                    + " gpu=0 keeps what it finds from them")
+                    + " gpu=0 keeps what it finds from them" + " (format: name=count)")
     String[] instance_devices() default {};
 }

@@ -277,6 +277,16 @@ public final class NetworkDirector implements Director {
     }
 
     @Override
+    public Map<String, List<String>> objections(List<Directive> planned, Set<String> newRoles, boolean force) {
+        return force ? Map.of() : publisher.objections(planned, newRoles);
+    }
+
+    @Override
+    public Map<String, String> unlisted(Set<String> specs) {
+        return publisher.unlisted(specs);
+    }
+
+    @Override
     public void withdraw(String component) throws RefusedException {
         publisher.withdraw(component);
     }

@@ -8,41 +8,53 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 public @interface ManagerConfig {
     String PID = "network.mycelium.component";
 
-    @AttributeDefinition(description = "Milliseconds that a bundle may take to start")
+    @AttributeDefinition(description = "Milliseconds that a bundle may take to start", min = "0")
     long start_timeout_millis() default 10_000;
 
-    @AttributeDefinition(description = "Milliseconds that a bundle may take to stop")
+    @AttributeDefinition(description = "Milliseconds that a bundle may take to stop", min = "0")
     long stop_timeout_millis() default 5_000;
 
     @AttributeDefinition(
             description = "Milliseconds that a component which runs once waits for the one before it, if that still"
-                    + " stops. Then it starts beside it")
+                    + " stops. Then it starts beside it",
+            min = "0")
     long stop_patience_millis() default 30_000;
 
-    @AttributeDefinition(description = "Milliseconds that fetching one bundle may take")
+    @AttributeDefinition(description = "Milliseconds that fetching one bundle may take", min = "0")
     long fetch_timeout_millis() default 600_000;
 
-    @AttributeDefinition(description = "Milliseconds until a component's services and health checks must be up")
+    @AttributeDefinition(
+            description = "Milliseconds until a component's services and health checks must be up",
+            min = "0")
     long ready_timeout_millis() default 10_000;
 
-    @AttributeDefinition(description = "Milliseconds that a command waits for its component while that is being loaded")
+    @AttributeDefinition(
+            description = "Milliseconds that a command waits for its component while that is being loaded",
+            min = "0")
     long command_patience_millis() default 10_000;
 
-    @AttributeDefinition(description = "Milliseconds that a component stays loaded after its last lease")
+    @AttributeDefinition(description = "Milliseconds that a component stays loaded after its last lease", min = "0")
     long linger_millis() default 60_000;
 
-    @AttributeDefinition(description = "Milliseconds between two looks at the health of the components")
+    @AttributeDefinition(description = "Milliseconds between two looks at the health of the components", min = "0")
     long health_interval_millis() default 5_000;
 
-    @AttributeDefinition(description = "Milliseconds before the first restart of a failed component; doubled each time")
+    @AttributeDefinition(
+            description = "Milliseconds before the first restart of a failed component; doubled each time",
+            min = "0")
     long restart_delay_millis() default 200;
 
-    @AttributeDefinition(description = "Restarts before it falls back to its previous version, or is quarantined")
+    @AttributeDefinition(
+            description = "Restarts before it falls back to its previous version, or is quarantined",
+            min = "0")
     int max_restarts() default 3;
 
-    @AttributeDefinition(description = "Milliseconds of health after which earlier restarts are forgotten")
+    @AttributeDefinition(description = "Milliseconds of health after which earlier restarts are forgotten", min = "0")
     long stable_millis() default 60_000;
 
-    @AttributeDefinition(description = "Percent of the heap in use above which idle components are unloaded")
+    @AttributeDefinition(
+            description = "Percent of the heap in use above which idle components are unloaded",
+            min = "0",
+            max = "100")
     int heap_soft_limit_percent() default 80;
 }

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.files.BackupMarks;
@@ -14,6 +15,7 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.setting.UnusableSettings;
 import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestHost;
 import network.mycelium.ram.Replica;
@@ -33,14 +35,15 @@ import org.osgi.service.metatype.annotations.Designate;
 
 /// Replicates guests as a service.
 @Component(
-        service = {Replication.class, Ram.class},
+        service = {Replication.class, Ram.class, UnusableSettings.class},
         configurationPid = RamConfig.PID)
 @Designate(ocd = RamConfig.class)
-public final class Ram implements Replication {
+public final class Ram implements Replication, UnusableSettings {
     private static final Logger LOG = System.getLogger(Ram.class.getName());
 
     private final RamNode node;
     private final Optional<Path> library;
+    private volatile Map<String, String> unusable = Map.of();
 
     // Whoever runs guests needs this component in turn.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -69,6 +72,7 @@ public final class Ram implements Replication {
                 node.throttle(Throttle.parse(config.throttle()));
             }
         } catch (IllegalArgumentException e) {
+            unusable = Map.of(RamConfig.PID + "/throttle", "throttle: " + e.getMessage());
             LOG.log(Level.WARNING, "The setting throttle of {0} is left out: {1}", RamConfig.PID, e.getMessage());
         }
     }
@@ -116,6 +120,11 @@ public final class Ram implements Replication {
     @Override
     public List<Replica> replicas() {
         return List.copyOf(node.primaries());
+    }
+
+    @Override
+    public Map<String, String> unusable() {
+        return unusable;
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(
             description = "What the blocks may take on the disk, such as 10GB; without it 10 GB, or half of what is"
-                    + " free if that is less")
+                    + " free if that is less" + " (format: size)")
     String quota() default "";
 
     @AttributeDefinition(
@@ -21,14 +21,16 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(
             description = "Where browsers and tools read content by HTTP, such as 127.0.0.1:8080; off for nowhere."
-                    + " Whoever reaches it may read all that this node can get")
+                    + " Whoever reaches it may read all that this node can get" + " (format: off | host:port)")
     String gateway() default "off";
 
     @AttributeDefinition(
             description = "Where `ipfs --api` and libraries for Kubo reach this node, such as 127.0.0.1:5001; off for"
-                    + " nowhere. Whoever reaches it may add, read and unpin all, so keep it on this machine")
+                    + " nowhere. Whoever reaches it may add, read and unpin all, so keep it on this machine"
+                    + " (format: off | host:port)")
     String api() default "off";
 
-    @AttributeDefinition(description = "CIDs that the gateway gives to nobody, also as a part of something else")
+    @AttributeDefinition(
+            description = "CIDs that the gateway gives to nobody, also as a part of something else" + " (format: cid)")
     String[] refused() default {};
 }

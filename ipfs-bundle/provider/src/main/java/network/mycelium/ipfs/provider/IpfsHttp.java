@@ -6,6 +6,9 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import network.mycelium.ipfs.gateway.HttpAccess;
@@ -15,6 +18,7 @@ import network.mycelium.ipfs.gateway.web.GatewaySettings;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.setting.UnusableSettings;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -22,8 +26,11 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// Content by HTTP, where the settings want it. If that fails, the node does all else, and its health says why.
-@Component(service = HealthCheck.class, immediate = true, configurationPid = IpfsConfig.PID)
-public final class IpfsHttp implements HealthCheck {
+@Component(
+        service = {HealthCheck.class, UnusableSettings.class},
+        immediate = true,
+        configurationPid = IpfsConfig.PID)
+public final class IpfsHttp implements HealthCheck, UnusableSettings {
     private static final Logger LOG = System.getLogger(IpfsHttp.class.getName());
 
     private final IpfsConfig config;
@@ -100,6 +107,15 @@ public final class IpfsHttp implements HealthCheck {
                                 "content is not served by HTTP: " + why,
                                 "change the settings gateway, api or refused of network.mycelium.ipfs"))
                         .toList());
+    }
+
+    @Override
+    public synchronized Map<String, String> unusable() {
+        Map<String, String> all = new HashMap<>();
+        node.quotaProblem().ifPresent(why -> all.put(IpfsConfig.PID + "/quota", why));
+        problem.ifPresent(why -> List.of("gateway", "api", "refused")
+                .forEach(key -> all.put(IpfsConfig.PID + "/" + key, "content is not served by HTTP: " + why)));
+        return all;
     }
 
     private static String text(Optional<InetSocketAddress> address) {

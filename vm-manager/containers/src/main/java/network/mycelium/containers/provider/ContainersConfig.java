@@ -11,13 +11,14 @@ public @interface ContainersConfig {
 
     @AttributeDefinition(
             description = "Addresses of services, a range from /8 to /24. The same on all nodes; a service keeps the"
-                    + " address that it once got. Another range holds from the next start of the node")
+                    + " address that it once got. Another range holds from the next start of the node"
+                    + " (format: cidr)")
     String services() default "10.96.0.0/16";
 
     @AttributeDefinition(
             description =
                     "Addresses of this node's containers, a range of /22 or more. Another one holds from the next start of"
-                            + " the node")
+                            + " the node" + " (format: cidr)")
     String containers() default "10.97.0.0/16";
 
     @AttributeDefinition(description = "Whether containers reach what is outside of the network of services")

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.component.LoadPolicy;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.setting.UnusableSettings;
 import network.mycelium.trust.Trust;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -17,7 +18,7 @@ import org.osgi.service.metatype.annotations.Designate;
 /// everything, and `node health` says so: a mistake must not open what was closed.
 @Component(configurationPid = PublisherPolicy.PID)
 @Designate(ocd = TrustConfig.class)
-public final class PublisherPolicy implements LoadPolicy, HealthCheck {
+public final class PublisherPolicy implements LoadPolicy, HealthCheck, UnusableSettings {
     static final String PID = "network.mycelium.trust";
 
     private final Trust trust;
@@ -96,5 +97,11 @@ public final class PublisherPolicy implements LoadPolicy, HealthCheck {
                         : List.of(new Problem(
                                 "no component can be loaded: " + now.problem(),
                                 "mend it with `node config %s publishers=…`".formatted(PID))));
+    }
+
+    @Override
+    public Map<String, String> unusable() {
+        String problem = settings.problem();
+        return problem.isEmpty() ? Map.of() : Map.of(PID + "/publishers", problem);
     }
 }

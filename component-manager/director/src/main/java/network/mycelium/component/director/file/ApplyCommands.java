@@ -121,7 +121,13 @@ public final class ApplyCommands implements CommandGroup {
     }
 
     private Object apply(Arguments a, PrintStream out) throws Exception {
-        StatePlan plan = StatePlan.of(file(a), kinds(), NetworkIdentity.needed(statements), a.has("--prune"));
+        StatePlan plan = StatePlan.of(
+                file(a),
+                kinds(),
+                NetworkIdentity.needed(statements),
+                NetworkIdentity.needed(director),
+                a.has("--prune"),
+                a.has("--force"));
         boolean isShown = false;
         if (a.has("--plan")) {
             return new Shown(plan.text(true), plan.table());

@@ -73,9 +73,17 @@ record DirectiveParts(Director director, DirectedComponents components, Set<Stri
                 : under.map(asked::with).orElse(asked);
         DirectiveCodec.checkUnqualified(wanted);
         return new Change(
-                now.map(one -> fields(one, one.issued())),
-                Optional.of(fields(wanted, Instant.now())),
-                force -> director.replace(now, wanted, force));
+                now.map(one -> fields(one, one.issued())), Optional.of(fields(wanted, Instant.now())), new Deed() {
+                    @Override
+                    public void run(boolean force) throws Director.RefusedException {
+                        director.replace(now, wanted, force);
+                    }
+
+                    @Override
+                    public Optional<Directive> directive() {
+                        return Optional.of(wanted);
+                    }
+                });
     }
 
     @Override
@@ -109,7 +117,12 @@ record DirectiveParts(Director director, DirectedComponents components, Set<Stri
         try {
             return asked.set(components.qualified(asked.spec(), named));
         } catch (ComponentException e) {
-            // Whoever signs it looks again, and says what to do if they cannot be seen then.
+            if (!named.keySet().stream().allMatch(key -> key.contains("/"))) {
+                throw new IllegalArgumentException(
+                        "set: the settings of %s cannot be checked here: %s Write PID/KEY to set one unchecked."
+                                .formatted(asked.spec(), e.getMessage()),
+                        e);
+            }
             return asked.set(named);
         }
     }

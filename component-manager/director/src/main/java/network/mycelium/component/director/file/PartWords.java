@@ -92,8 +92,9 @@ final class PartWords {
         List<String> parts = value instanceof Map<?, ?>
                 ? pairs(field, value)
                 : value instanceof List<?> ? texts(field, value) : List.of(text(field, value));
-        if (parts.size() > 1 && parts.stream().anyMatch(part -> part.contains(","))) {
-            throw new IllegalArgumentException(field + ": one of several has no comma in it");
+        boolean several = value instanceof Map<?, ?> || value instanceof List<?>;
+        if (several && parts.stream().anyMatch(part -> part.contains(","))) {
+            throw new IllegalArgumentException(field + ": an item must not contain a comma");
         }
         return String.join(",", parts);
     }
@@ -103,7 +104,13 @@ final class PartWords {
             throw new IllegalArgumentException(field + ": this is an object in braces, {\"KEY\": \"VALUE\"}");
         }
         List<String> pairs = new ArrayList<>();
-        map.forEach((key, one) -> pairs.add(key + "=" + text(field + "." + key, one)));
+        map.forEach((key, one) -> {
+            if (key.toString().contains("=")) {
+                throw new IllegalArgumentException(
+                        "%s: invalid key \"%s\": it must not contain =".formatted(field, key));
+            }
+            pairs.add(key + "=" + text(field + "." + key, one));
+        });
         return pairs;
     }
 

@@ -1,6 +1,9 @@
 package network.mycelium.component.director.file;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import network.mycelium.node.command.JsonText;
 
@@ -8,6 +11,7 @@ import network.mycelium.node.command.JsonText;
 final class Places {
     private final String text;
     private final Map<String, Integer> lines = new HashMap<>();
+    private final Map<String, String> literals = new HashMap<>();
     private int at;
     private int line = 1;
 
@@ -24,6 +28,24 @@ final class Places {
 
     boolean has(String path) {
         return lines.containsKey(path);
+    }
+
+    /// A value with each fractional number in it replaced by its text as written: `1.10` is not the version `1.1`.
+    Object asWritten(String path, Object value) {
+        return switch (value) {
+            case Double _ -> literals.get(path);
+            case Map<?, ?> map -> {
+                Map<Object, Object> all = new LinkedHashMap<>();
+                map.forEach((name, inner) -> all.put(name, asWritten(path + "." + name, inner)));
+                yield all;
+            }
+            case List<?> list -> {
+                List<Object> all = new ArrayList<>();
+                list.forEach(inner -> all.add(asWritten("%s[%d]".formatted(path, all.size()), inner)));
+                yield all;
+            }
+            case null, default -> value;
+        };
     }
 
     /// The line of a value; if there is none under that path, of what it would be in.
@@ -59,9 +81,11 @@ final class Places {
             }
             case '"' -> string();
             default -> {
+                int from = at;
                 while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
                     at++;
                 }
+                literals.put(path, text.substring(from, at));
             }
         }
     }

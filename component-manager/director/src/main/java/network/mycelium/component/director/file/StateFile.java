@@ -2,6 +2,7 @@ package network.mycelium.component.director.file;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +22,8 @@ record StateFile(String path, String name, Map<String, Map<String, Map<String, O
     static final int MAX_PARTS = 1_000;
 
     private static final String NAME = "name";
+    /// The kinds whose fields become the arguments of a command.
+    private static final Set<String> AS_ARGUMENTS = Set.of("directives", "policies", "roles", "tasks");
     /// What a part's fault begins with: a field's path and a colon, or the option that says the same.
     private static final Pattern ABOUT = Pattern.compile("(?s)(?:--([a-z-]+) .*|([^ :]+): (.*))");
 
@@ -46,7 +49,11 @@ record StateFile(String path, String name, Map<String, Map<String, Map<String, O
             String kind = field.getKey();
             if (!kind.equals(NAME) && !isOwn(kind)) {
                 Map<String, Map<String, Object>> named = new TreeMap<>();
-                file.object(kind, field.getValue())
+                file.object(
+                                kind,
+                                AS_ARGUMENTS.contains(kind)
+                                        ? places.asWritten(kind, field.getValue())
+                                        : field.getValue())
                         .forEach((part, value) -> named.put(part, file.object(kind + "." + part, value)));
                 file.kinds.put(kind, named);
                 parts += named.size();

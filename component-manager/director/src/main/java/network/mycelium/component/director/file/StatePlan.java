@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.component.DesiredKind;
+import network.mycelium.component.Director;
 import network.mycelium.component.Director.RefusedException;
 import network.mycelium.component.director.file.Part.Step;
 import network.mycelium.component.director.statement.AppliedPart;
@@ -27,6 +28,8 @@ final class StatePlan {
     /// Parts that came by this file and stay in its care, though it does not have them any more.
     private final Set<AppliedPart> kept = new HashSet<>();
 
+    private PlanCheck check;
+
     private StatePlan(StateFile file, List<DesiredKind> kinds, Statements statements) {
         this.file = file;
         this.kinds = kinds;
@@ -36,16 +39,33 @@ final class StatePlan {
 
     /// @param kinds in the order in which their parts are done
     /// @param prune whether parts go that came by this file and are not in it any more
+    /// @param force whether parts that would do nothing now are accepted
     /// @throws IllegalArgumentException if the file makes no sense, with all that is wrong, and where
-    static StatePlan of(StateFile file, List<DesiredKind> kinds, Statements statements, boolean prune)
+    static StatePlan of(
+            StateFile file,
+            List<DesiredKind> kinds,
+            Statements statements,
+            Director director,
+            boolean prune,
+            boolean force)
             throws InterruptedException {
         var plan = new StatePlan(file, kinds, statements);
-        plan.want();
+        List<String> faults = plan.want();
+        plan.check = new PlanCheck(file, plan.parts);
+        faults.addAll(plan.check.faults(director, force));
+        refuse(faults);
         plan.forget(prune);
         return plan;
     }
 
-    private void want() throws InterruptedException {
+    private static void refuse(List<String> faults) {
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", faults) + "\nNothing was changed.");
+        }
+    }
+
+    /// @return what is wrong in the file
+    private List<String> want() throws InterruptedException {
         List<String> faults = new ArrayList<>();
         Set<String> known = kinds.stream().map(DesiredKind::name).collect(Collectors.toSet());
         file.kinds().keySet().stream()
@@ -61,28 +81,22 @@ final class StatePlan {
             for (var part : file.parts(kind.name()).entrySet()) {
                 try {
                     parts.add(wanted(kind, part.getKey(), part.getValue()));
-                } catch (IllegalArgumentException e) {
-                    faults.add(file.fault(kind.name(), part.getKey(), e.getMessage())
+                } catch (InterruptedException e) {
+                    throw e;
+                } catch (Exception e) {
+                    faults.add(file.fault(kind.name(), part.getKey(), String.valueOf(e.getMessage()))
                             .getMessage());
                 }
             }
         }
-        if (!faults.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", faults));
-        }
+        return faults;
     }
 
-    private Part wanted(DesiredKind kind, String name, Map<String, Object> fields) throws InterruptedException {
-        try {
-            Part part = Part.of(kind, name, kind.change(name, fields));
-            return part.step() != Step.SAME && statements.waits(kind.statement(), kind.key(name))
-                    ? part.ended(Step.LEAVE, "a change of it waits for signatures; `network proposals` shows it")
-                    : part;
-        } catch (IllegalArgumentException | InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            return new Part(kind, name, Step.FAILED, List.of(), Optional.empty(), String.valueOf(e.getMessage()));
-        }
+    private Part wanted(DesiredKind kind, String name, Map<String, Object> fields) throws Exception {
+        Part part = Part.of(kind, name, kind.change(name, fields));
+        return part.step() != Step.SAME && statements.waits(kind.statement(), kind.key(name))
+                ? part.ended(Step.LEAVE, "a change of it waits for signatures; `network proposals` shows it")
+                : part;
     }
 
     /// What came by this file before, and is not in it any more.
@@ -133,10 +147,12 @@ final class StatePlan {
         return parts.stream().filter(part -> part.step() == Step.FAILED).count();
     }
 
-    /// Does what is to be done, each part by itself: whatever fails stops no other.
+    /// Prepares all parts, then signs each by itself: whatever fails then stops no other.
     ///
+    /// @throws IllegalArgumentException if a part cannot be prepared; nothing is signed then
     /// @throws RefusedException if the network does not remember what came by this file; all else is done then
     void run(boolean force) throws RefusedException, InterruptedException {
+        refuse(check.prepare());
         for (int i = 0; i < parts.size(); i++) {
             parts.set(i, done(parts.get(i), force));
         }
@@ -148,7 +164,7 @@ final class StatePlan {
             return part;
         }
         try {
-            part.deed().get().run(force);
+            part.deed().get().run(force || check.awaitsRole(part.deed().get()));
             String statement = part.kind().statement();
             String key = part.kind().key(part.name());
             return part.ended(part.step(), statements.waits(statement, key) ? statements.told(statement, key) : DONE);

@@ -4,8 +4,12 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -142,7 +146,9 @@ public final class DirectivePublisher {
         Directive directive = Homes.carried(asked, before);
         try {
             DirectiveCodec.checkUnqualified(directive);
-            List<String> against = force ? List.of() : objections(directive);
+            List<String> against = force
+                    ? List.of()
+                    : objections(List.of(directive), Set.of()).getOrDefault(directive.key(), List.of());
             if (!against.isEmpty()) {
                 throw new RefusedException(String.join("\n", against) + "\n--force directs it anyway.", null);
             }
@@ -187,10 +193,10 @@ public final class DirectivePublisher {
     }
 
     /// What was just published elsewhere, or who just joined, takes a moment to be known here.
-    private List<String> objections(Directive directive) {
+    private <T> Map<String, T> patiently(Supplier<Map<String, T>> objections) {
         long until = System.nanoTime() + NEWS.toNanos();
-        List<String> against;
-        while (!(against = objectionsNow(directive)).isEmpty()
+        Map<String, T> against;
+        while (!(against = objections.get()).isEmpty()
                 && until - System.nanoTime() > 0
                 && !closed.getAsBoolean()
                 && !Thread.currentThread().isInterrupted()) {
@@ -199,11 +205,43 @@ public final class DirectivePublisher {
         return against;
     }
 
-    private List<String> objectionsNow(Directive directive) {
+    /// See [network.mycelium.component.Director#objections].
+    public Map<String, List<String>> objections(List<Directive> planned, Set<String> newRoles) {
+        return patiently(() -> {
+            Map<String, List<String>> all = new TreeMap<>();
+            List<Directive> given = new ArrayList<>(desired.directives().ofInstances());
+            for (Directive one : planned) {
+                List<String> against = objectionsNow(one, given, newRoles);
+                if (!against.isEmpty()) {
+                    all.put(one.key(), against);
+                } else if (!one.instance().isEmpty()) {
+                    given.removeIf(other -> other.key().equals(one.key()));
+                    given.add(one);
+                }
+            }
+            return all;
+        });
+    }
+
+    /// See [network.mycelium.component.Director#unlisted].
+    public Map<String, String> unlisted(Set<String> specs) {
+        return patiently(() -> {
+            Map<String, String> all = new TreeMap<>();
+            AvailableVersions available = AvailableVersions.of(indexes);
+            specs.forEach(spec -> Preflight.unlisted(spec, available).ifPresent(why -> all.put(spec, why)));
+            return all;
+        });
+    }
+
+    /// @param given the directives of instances that hold by then
+    private List<String> objectionsNow(Directive directive, List<Directive> given, Set<String> newRoles) {
+        if (directive.selector().roles().stream().anyMatch(newRoles::contains)) {
+            return Preflight.unlisted(directive.spec(), AvailableVersions.of(indexes)).stream()
+                    .toList();
+        }
         List<LiveMember> heard = observed.heard();
         List<String> all = Preflight.to(directive, heard, AvailableVersions.of(indexes));
         if (!directive.instance().isEmpty()) {
-            List<Directive> given = desired.directives().ofInstances();
             if (given.size() >= MAX_INSTANCES
                     && given.stream().noneMatch(one -> one.key().equals(directive.key()))) {
                 all.add("There are %d instances, the most that a network has.".formatted(given.size()));

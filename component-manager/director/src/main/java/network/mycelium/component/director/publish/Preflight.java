@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -26,7 +27,7 @@ public final class Preflight {
     public static List<String> to(Directive directive, Collection<LiveMember> living, AvailableVersions available) {
         List<String> all = new ArrayList<>();
         if (directive.count() != 0) {
-            addUnlessOffered(directive, available, all);
+            unlisted(directive.spec(), available).ifPresent(all::add);
             addUnlessSelecting(directive, living, all);
         }
         directive
@@ -36,15 +37,18 @@ public final class Preflight {
         return all;
     }
 
-    private static void addUnlessOffered(Directive directive, AvailableVersions available, List<String> all) {
-        List<String> versions = available.versions(directive.component());
+    /// Why no node could load `NAME[@VERSIONS]`; empty if an index lists it.
+    static Optional<String> unlisted(String spec, AvailableVersions available) {
+        String[] parts = spec.split("@", 2);
+        List<String> versions = available.versions(parts[0]);
         if (versions.isEmpty()) {
-            all.add("No index lists %s; there are: %s."
-                    .formatted(directive.component(), some(available.components().keySet().stream())));
-        } else if (versions.stream().noneMatch(Versions.parse(directive.versions())::includes)) {
-            all.add("No index lists %s; of %s there are: %s."
-                    .formatted(directive.spec(), directive.component(), some(versions.stream())));
+            return Optional.of("No index lists %s; there are: %s."
+                    .formatted(parts[0], some(available.components().keySet().stream())));
         }
+        return versions.stream().anyMatch(Versions.parse(parts.length == 2 ? parts[1] : "")::includes)
+                ? Optional.empty()
+                : Optional.of(
+                        "No index lists %s; of %s there are: %s.".formatted(spec, parts[0], some(versions.stream())));
     }
 
     private static void addUnlessSelecting(Directive directive, Collection<LiveMember> living, List<String> all) {

@@ -209,4 +209,24 @@ class ApplyCommandsTest {
                 .hasValueSatisfying(rollout -> assertThat(rollout.from()).isEqualTo("1.0.0"));
         assertThat(apply(rolled.formatted("2.0.0"), "--plan").out()).contains("1 part is as the file says.");
     }
+
+    @Test
+    void a_fractional_number_is_taken_as_it_is_written() throws Exception {
+        apply("""
+                {"name": "a", "directives": {"weather": {"versions": 1.10, "set": {"quota": 2.50}}}}""", "--yes");
+
+        assertThat(desired.directives().given()).singleElement().satisfies(directive -> {
+            assertThat(directive.versions()).isEqualTo("1.10");
+            assertThat(directive.settings()).containsValue("2.50");
+        });
+    }
+
+    @Test
+    void a_label_with_a_comma_is_refused_and_not_split() throws Exception {
+        Answer answer = apply("""
+                {"name": "a", "directives": {"weather": {"labels": {"site": "Bonn,room=2"}}}}""", "--yes");
+
+        assertThat(answer.err()).contains("directives.weather.labels: an item must not contain a comma");
+        assertThat(network.said).isEmpty();
+    }
 }

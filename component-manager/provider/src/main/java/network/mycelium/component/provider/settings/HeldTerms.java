@@ -16,10 +16,12 @@ import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.node.setting.ManagedServices;
 import network.mycelium.node.setting.Metatype;
 import network.mycelium.node.setting.Setting;
+import network.mycelium.node.setting.UnusableSettings;
 import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
+import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.SynchronousBundleListener;
@@ -119,6 +121,36 @@ public final class HeldTerms implements AutoCloseable {
                 all.computeIfAbsent(component, c -> new ArrayList<>()).addAll(texts);
             }
         });
+        Map<String, String> unusable = unusable();
+        if (!unusable.isEmpty()) {
+            held().stream()
+                    .filter(one -> !mistakes.containsKey(one.component()))
+                    .forEach(one -> one.settings().keySet().stream()
+                            .filter(unusable::containsKey)
+                            .forEach(key -> add(all, one, unusable.get(key))));
+        }
+        return all;
+    }
+
+    /// What components say that they cannot use, by `PID/KEY`.
+    private Map<String, String> unusable() {
+        Map<String, String> all = new HashMap<>();
+        try {
+            for (var reference : context.getServiceReferences(UnusableSettings.class, null)) {
+                UnusableSettings service = context.getService(reference);
+                if (service != null) {
+                    try {
+                        all.putAll(service.unusable());
+                    } catch (RuntimeException e) {
+                        LOG.log(Level.WARNING, reference.getBundle() + " failed to report its unusable settings", e);
+                    } finally {
+                        context.ungetService(reference);
+                    }
+                }
+            }
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalStateException("There is no filter", e);
+        }
         return all;
     }
 
@@ -187,6 +219,8 @@ public final class HeldTerms implements AutoCloseable {
                             Object typed = Setting.property(SettingKey.value(key.in(described), value));
                             values.computeIfAbsent(key.pid(), pid -> new HashMap<>())
                                     .put(key.key(), typed);
+                            // An older node may have signed it. The component gets it, and decides how to fail.
+                            key.in(described).check(value);
                         } else {
                             add(nowhere, one, "nothing that it has loaded here has settings " + key.describedPid());
                         }

@@ -97,6 +97,7 @@ record SettingKey(String pid, String key) {
                                 .formatted(key));
             }
             value(setting, value);
+            setting.check(value);
             if (all.put(key.toString(), value) != null) {
                 throw new IllegalArgumentException("%s is set twice".formatted(key));
             }

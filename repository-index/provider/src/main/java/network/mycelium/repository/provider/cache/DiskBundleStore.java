@@ -59,10 +59,12 @@ public final class DiskBundleStore implements BundleStore {
 
     @ObjectClassDefinition(name = "Bundle cache")
     @interface Config {
-        @AttributeDefinition(description = "Bytes that the cache may take; what is pinned or in use may exceed it")
+        @AttributeDefinition(
+                description = "Bytes that the cache may take; what is pinned or in use may exceed it",
+                min = "0")
         long quota_bytes() default 256L << 20;
 
-        @AttributeDefinition(description = "Hours after which an unused bundle is removed")
+        @AttributeDefinition(description = "Hours after which an unused bundle is removed", min = "0")
         long retention_hours() default 30 * 24;
     }
 

@@ -22,10 +22,10 @@ public final class UrlBundleSource implements BundleSource {
 
     @ObjectClassDefinition(name = "Bundles by URL")
     @interface Config {
-        @AttributeDefinition(description = "Milliseconds to wait for a connection and for each read")
+        @AttributeDefinition(description = "Milliseconds to wait for a connection and for each read", min = "0")
         int timeout_millis() default 10_000;
 
-        @AttributeDefinition(description = "The slowest transfer accepted, in bytes a second")
+        @AttributeDefinition(description = "The slowest transfer accepted, in bytes a second", min = "0")
         int minimum_bytes_per_second() default MINIMUM_BYTES_PER_SECOND;
     }
 

@@ -39,10 +39,18 @@ public final class DeploymentParts implements DesiredKind {
             @Reference Director director,
             @Reference SealedStatements sealed,
             @Reference Volumes volumes) {
-        this(director, new Directing(engine.addresses(), director, volumes::near), (document, directing) -> {
-            Document pinned = new Pinning(engine, directing).pinned(document, false);
-            VolumeKeys.prepare(pinned.deployment(), sealed);
-            return pinned;
+        this(director, new Directing(engine.addresses(), director, volumes::near), new Preparation() {
+            @Override
+            public Document prepare(Document document, Directing directing) throws Exception {
+                Document pinned = new Pinning(engine, directing).pinned(document, false);
+                VolumeKeys.prepare(pinned.deployment(), sealed);
+                return pinned;
+            }
+
+            @Override
+            public void findImage(Document document, Directing directing) throws Exception {
+                new Pinning(engine, directing).pinned(document, false);
+            }
         });
     }
 
@@ -56,6 +64,9 @@ public final class DeploymentParts implements DesiredKind {
     interface Preparation {
         /// @return the document with what its image says
         Document prepare(Document document, Directing directing) throws Exception;
+
+        /// Fails as [#prepare] would for a missing image, and signs nothing.
+        default void findImage(Document document, Directing directing) throws Exception {}
     }
 
     @Override
@@ -104,10 +115,23 @@ public final class DeploymentParts implements DesiredKind {
         Map<String, Object> after = fields(wanted);
         // Those of the image, which nobody said.
         before.map(old -> old.get(PORTS)).ifPresent(ports -> after.putIfAbsent(PORTS, ports));
-        return new Change(before, Optional.of(after), force -> {
-            // Anew, for others that were deployed meanwhile have their addresses.
-            Document ready = preparation.prepare(directing.changed(said, true), directing);
-            director.replace(read, directing.directive(ready), force);
+        return new Change(before, Optional.of(after), new Deed() {
+            @Override
+            public void run(boolean force) throws Exception {
+                // Anew, for others that were deployed meanwhile have their addresses.
+                Document ready = preparation.prepare(directing.changed(said, true), directing);
+                director.replace(read, directing.directive(ready), force);
+            }
+
+            @Override
+            public Optional<Directive> directive() {
+                return Optional.of(directing.directive(wanted));
+            }
+
+            @Override
+            public void prepare() throws Exception {
+                preparation.findImage(wanted, directing);
+            }
         });
     }
 

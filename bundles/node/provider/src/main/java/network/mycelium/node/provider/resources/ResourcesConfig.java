@@ -7,13 +7,16 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @ObjectClassDefinition(name = "resources")
 @interface ResourcesConfig {
     @AttributeDefinition(
-            description = "Memory beside the node's heap; -1 takes three quarters of the machine's, without the heap")
+            description = "Memory beside the node's heap; -1 takes three quarters of the machine's, without the heap",
+            min = "-1")
     long memory_bytes() default -1;
 
-    @AttributeDefinition(description = "Disk; -1 takes nine tenths of what is free, and what the node keeps in data/")
+    @AttributeDefinition(
+            description = "Disk; -1 takes nine tenths of what is free, and what the node keeps in data/",
+            min = "-1")
     long disk_bytes() default -1;
 
-    @AttributeDefinition(description = "Processors; -1 takes all")
+    @AttributeDefinition(description = "Processors; -1 takes all", min = "-1")
     int processors() default -1;
 
     @AttributeDefinition(description = "Devices of GPUs, such as /dev/dri/renderD128; auto takes those that there are")

@@ -34,6 +34,12 @@ record CheckedSettings(Map<String, Object> values, List<SettingsFile.Mistake> mi
         return new CheckedSettings(new LinkedHashMap<>(values), List.copyOf(mistakes));
     }
 
+    /// For a value that is about to be written: its declared format counts too.
+    static void check(Setting setting, String text) {
+        value(setting, text);
+        setting.check(text);
+    }
+
     /// @throws IllegalArgumentException if the setting does not take the text
     static Object value(Setting setting, String text) {
         if (setting.type().equals(Setting.FILTER)) {

@@ -148,7 +148,7 @@ public final class Settings {
     public void change(String pid, Map<String, Optional<String>> changes) throws IOException {
         Metatype.of(pid, described())
                 .ifPresent(known -> changes.forEach(
-                        (key, value) -> value.ifPresent(text -> CheckedSettings.value(find(pid, key, known), text))));
+                        (key, value) -> value.ifPresent(text -> CheckedSettings.check(find(pid, key, known), text))));
         UnaryOperator<SettingsFile> edit = file -> {
             SettingsFile changed = file;
             for (var change : changes.entrySet()) {
