@@ -68,6 +68,7 @@ public final class QuorumDocuments implements Quorum {
     @Override
     public Optional<byte[]> reissued(byte[] document) throws IdentityException {
         Statement old = parse(document).content();
+        long sequence = statements.checked(checks -> checks.sequence(old.register(), 0));
         return documents.read(holding -> {
             int present = holding.charter().version();
             boolean overtaken = holding.holds(old.register())
@@ -80,13 +81,13 @@ public final class QuorumDocuments implements Quorum {
                     || !holding.charter().rule(old.kind()).quorum()) {
                 return Optional.empty();
             }
-            // Nothing about it holds under the present charter, so its sequence is the first.
+
             return Optional.of(Statement.of(
                             old.network(),
                             old.register(),
                             present,
                             holding.tip().hash(),
-                            1,
+                            sequence,
                             old.said(),
                             old.expires(),
                             old.body())
