@@ -246,7 +246,11 @@ public final class DirectivePublisher {
                     && given.stream().noneMatch(one -> one.key().equals(directive.key()))) {
                 all.add("There are %d instances, the most that a network has.".formatted(given.size()));
             } else if (all.isEmpty()) {
-                all.addAll(explained(directive, heard).objections());
+                Optional<Directive> before = given.stream()
+                        .filter(one -> one.key().equals(directive.key()))
+                        .findFirst();
+                all.addAll(Explanation.of(Homes.carried(directive, before), given, heard, state.get())
+                        .objections());
             }
         }
         return all;
