@@ -92,6 +92,19 @@ class BootGateTest {
     }
 
     @Test
+    void a_command_of_a_component_waits_for_the_network_and_runs_also_without_it() throws Exception {
+        BootGate patient = gate(35, Duration.ofHours(1));
+        var looks = new AtomicInteger();
+        patient.needs = List.of(need("network", () -> looks.incrementAndGet() > 3));
+        patient.awaitReadiness();
+        assertThat(looks).hasValue(4);
+
+        BootGate late = gate(35, Duration.ZERO);
+        late.needs = List.of(need("network", () -> false));
+        late.awaitReadiness();
+    }
+
+    @Test
     void what_does_not_come_in_time_is_told_with_what_to_do() {
         BootGate gate = gate(35, Duration.ZERO);
         gate.needs = List.of(need("network", () -> false));

@@ -7,10 +7,14 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Readiness;
+import network.mycelium.node.command.ServiceMissingException;
 import network.mycelium.shell.provider.TestGroup;
 import network.mycelium.shell.provider.TestShell;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,5 +99,25 @@ class CommandGroupsTest {
         });
         shell.add(group("good", "one"));
         assertThat(run("one")).isEqualTo("good one");
+    }
+
+    @Test
+    void a_missing_service_is_reported_with_the_cause_that_a_readiness_knows() {
+        shell.add(new TestGroup(
+                "test",
+                (name, a, out) -> {
+                    throw new ServiceMissingException("No network.");
+                },
+                List.of(Command.of("one", "", "", 0, 0))));
+        TestShell.Answer usual = shell.run(OPERATOR, "test", "one");
+        assertThat(usual.exit()).isEqualTo(1);
+        assertThat(usual.err()).contains("No network.");
+
+        shell.groups.readiness =
+                List.of(Fakes.of(Readiness.class, Map.of("whyMissing", a -> Optional.of("Still starting."))));
+
+        TestShell.Answer late = shell.run(OPERATOR, "test", "one");
+        assertThat(late.exit()).isEqualTo(ServiceMissingException.EXIT);
+        assertThat(late.err()).contains("Still starting.").doesNotContain("No network.");
     }
 }
