@@ -75,6 +75,7 @@ class NodeProcessIT {
                     "node config x nonsense",
                     "p2p connect nonsense",
                     "p2p ping nonsense",
+                    "p2p follow x --count 0",
                     "repo add /nowhere",
                     "network invite --access royal",
                     "network direct greeter@[1",

@@ -2,6 +2,7 @@ package network.mycelium.identity.provider.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statement;
@@ -47,7 +49,8 @@ class StatementCommandsTest {
         said.put(
                 "signedBy",
                 a -> List.of(statement("directive", "a"), statement("member", "b"), statement("renewal", "b")));
-        var identity = Fakes.of(NetworkIdentity.class, Map.of("members", a -> List.of()));
+        var identity =
+                Fakes.of(NetworkIdentity.class, Map.of("members", a -> List.of(), "member", a -> Optional.empty()));
         commands = new StatementCommands(identity);
         commands.statements = Fakes.of(Statements.class, said);
         shell = new TestCommands(commands);
@@ -109,5 +112,29 @@ class StatementCommandsTest {
                 .isZero();
         assertThat(Files.readAllBytes(file)).containsExactly(7);
         assertThat(run("network", "import-proposal", file.toString()).out()).contains("greeter");
+    }
+
+    private static Statements.Proposal proposal(String id, String text) {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+        return new Statements.Proposal(
+                id,
+                new Statement("motto", "ours", 1, Instant.EPOCH, Statement.NEVER, body, List.of(BOB)),
+                "waits",
+                true);
+    }
+
+    @Test
+    void of_rival_proposals_only_the_one_that_is_named_is_signed() {
+        List<Object> signed = new ArrayList<>();
+        said.put("pending", a -> List.of(proposal("aa01", "be kind"), proposal("bb02", "be quick")));
+        said.put("approve", Fakes.doing(a -> signed.add(a.getLast())));
+
+        assertThat(run("network", "proposals").out()).contains("be kind", "be quick");
+        assertThat(run("network", "approve", "motto", "ours").err())
+                .contains("--id aa01: be kind", "--id bb02: be quick");
+        assertThat(signed).isEmpty();
+        assertThat(run("network", "approve", "motto", "ours", "--id", "bb").exit())
+                .isZero();
+        assertThat(signed).containsExactly("bb02");
     }
 }

@@ -249,6 +249,9 @@ public final class Settings {
                             m.line(),
                             m.problem() + (m.line() > 0 ? " (this line is ignored)" : ""),
                             false)));
+            checked.malformed()
+                    .forEach(m ->
+                            found.add(new SettingProblem(pid, SettingsFolder.name(pid), m.line(), m.problem(), false)));
             values.put(pid, checked.values());
         });
         return new Content(values, List.copyOf(found));
