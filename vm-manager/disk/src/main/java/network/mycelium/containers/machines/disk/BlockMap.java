@@ -106,7 +106,12 @@ final class BlockMap implements AutoCloseable {
         }
     }
 
-    private static void check(Path path, SteadyFile file, long bytes, long image) throws IOException {
+    /// The disk's size in bytes, as the header of its map has it.
+    private static long bytes(Path path, SteadyFile file) throws IOException {
+        return readHeader(path, file).getLong(8);
+    }
+
+    private static ByteBuffer readHeader(Path path, SteadyFile file) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER);
         file.read(header, 0);
         header.flip();
@@ -115,9 +120,23 @@ final class BlockMap implements AutoCloseable {
                 || !header(header.getLong(), header.getLong()).equals(header.rewind())) {
             throw new IOException("%s is damaged: the disk cannot be read without it".formatted(path));
         }
+        return header;
+    }
+
+    private static void check(Path path, SteadyFile file, long bytes, long image) throws IOException {
+        ByteBuffer header = readHeader(path, file);
         if (!header.equals(header(bytes, image))) {
             throw new IOException("%s is of a disk of %d bytes over an image of %d, not of %d over %d"
                     .formatted(path, header.getLong(8), header.getLong(16), bytes, image));
+        }
+    }
+
+    /// Reads the size without opening the disk. Blocks that were not flushed yet are not counted.
+    static Disk.Size size(Path path) throws IOException {
+        try (SteadyFile file = SteadyFile.read(path)) {
+            long bytes = bytes(path, file);
+            long flushed = read(file, second(blocks(bytes)), blocks(bytes)).cardinality();
+            return new Disk.Size(bytes, Math.min(bytes, flushed * BLOCK));
         }
     }
 

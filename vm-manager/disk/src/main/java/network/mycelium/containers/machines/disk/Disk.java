@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +55,8 @@ public final class Disk implements GuestDisk, AutoCloseable {
         this.folder = folder;
         this.image = SteadyFile.read(image);
         this.map = BlockMap.open(folder.resolve(MAP), bytes, this.image.size(), boot);
+        // A killed process may have left writes that the next flush must cover.
+        this.writes.set(1);
         this.data = SteadyFile.open(folder.resolve(DATA));
         this.extents = new Extents(folder.resolve(DATA));
     }
@@ -62,13 +65,14 @@ public final class Disk implements GuestDisk, AutoCloseable {
     ///
     /// @param image its first content; zeros follow, if the disk is larger
     /// @param folder of this disk alone, which one process uses at a time
-    /// @param bytes the same at each time
+    /// @param bytes its size; a smaller disk in the folder grows to it
     /// @throws IOException in one line for people, if it is another disk, or damaged
     public static Disk open(Path image, Path folder, long bytes) throws IOException {
         return open(image, folder, bytes, Files.readString(BOOT).strip());
     }
 
-    static Disk open(Path image, Path folder, long bytes, String boot) throws IOException {
+    /// @param boot identifies this boot of the host. Under another one, only flushed blocks are trusted
+    public static Disk open(Path image, Path folder, long bytes, String boot) throws IOException {
         if (bytes <= 0 || bytes > LARGEST || Files.size(image) > bytes) {
             throw new IOException("A disk over %s takes from %d to %d bytes, not %d"
                     .formatted(image, Files.size(image), LARGEST, bytes));
@@ -79,7 +83,34 @@ public final class Disk implements GuestDisk, AutoCloseable {
             Files.createFile(folder.resolve(DATA));
             BlockMap.create(folder.resolve(MAP), bytes, Files.size(image), new BitSet());
         }
+        long before = size(folder).capacity();
+        if (before < bytes) {
+            grow(new Disk(before, image, folder, boot), bytes);
+        }
         return new Disk(bytes, image, folder, boot);
+    }
+
+    /// The larger map replaces the old one atomically, and lists only blocks that are flushed.
+    private static void grow(Disk smaller, long bytes) throws IOException {
+        try (smaller) {
+            smaller.data.sync();
+            BlockMap.create(smaller.folder.resolve(MAP), bytes, smaller.image.size(), smaller.map.written());
+        }
+    }
+
+    /// @param capacity bytes that the guest sees
+    /// @param written bytes that differ from the image
+    public record Size(long capacity, long written) {}
+
+    /// The size of the disk in a directory, which may be open. Both are zero if there is no disk.
+    public static Size size(Path folder) throws IOException {
+        return Files.exists(folder.resolve(MAP)) ? BlockMap.size(folder.resolve(MAP)) : new Size(0, 0);
+    }
+
+    /// When the disk in a directory was last written.
+    public static Instant modified(Path folder) throws IOException {
+        Path data = folder.resolve(DATA);
+        return Files.getLastModifiedTime(Files.exists(data) ? data : folder).toInstant();
     }
 
     @Override

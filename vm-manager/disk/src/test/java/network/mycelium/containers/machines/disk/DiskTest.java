@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -293,10 +295,60 @@ class DiskTest {
     }
 
     @Test
+    void a_disk_grows_with_all_its_content_and_keeps_it_after_a_power_cut() throws IOException {
+        Path dir = folder.resolve("disk");
+        Disk killed = Disk.open(image, dir, BYTES, "boot1");
+        for (int i = 0; i < 20; i++) {
+            change(killed);
+        }
+        int larger = 200 << 20;
+        try (Disk grown = Disk.open(image, dir, larger, "boot1")) {
+            grown.write(larger - 4, ByteBuffer.wrap("last".getBytes(US_ASCII)));
+        }
+        assertThat(Disk.size(dir).capacity()).isEqualTo(larger);
+        try (Disk after = Disk.open(image, dir, larger, "boot2")) {
+            assertThat(content(after)).isEqualTo(expected);
+            ByteBuffer end = ByteBuffer.allocate(8);
+            after.read(larger - 8, end);
+            assertThat(new String(end.array(), US_ASCII)).isEqualTo("\0\0\0\0last");
+        }
+    }
+
+    @Test
+    void a_flush_covers_the_writes_of_a_process_that_was_killed() throws IOException {
+        Path dir = folder.resolve("disk");
+        change(Disk.open(image, dir, BYTES, "boot1"));
+        Disk.open(image, dir, BYTES, "boot1").flush();
+        try (Disk after = Disk.open(image, dir, BYTES, "boot2")) {
+            assertThat(content(after)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void an_export_is_the_raw_disk_and_a_cut_one_leaves_no_file() throws IOException {
+        var stream = new ByteArrayOutputStream();
+        try (Disk disk = open("disk")) {
+            for (int i = 0; i < 10; i++) {
+                change(disk);
+            }
+            DiskExport.send(disk, stream);
+        }
+        Path out = Files.createDirectory(folder.resolve("out"));
+        var cut = new ByteArrayInputStream(stream.toByteArray(), 0, stream.size() - 8);
+        assertThatIOException()
+                .isThrownBy(() -> DiskExport.receive(cut, out.resolve("disk.raw")))
+                .withMessageContaining("before the disk was complete");
+        assertThat(out).isEmptyDirectory();
+
+        DiskExport.receive(new ByteArrayInputStream(stream.toByteArray()), out.resolve("disk.raw"));
+        assertThat(out.resolve("disk.raw")).hasBinaryContent(expected);
+    }
+
+    @Test
     void another_disk_or_a_damaged_one_is_refused() throws IOException {
         open("disk").close();
         assertThatIOException()
-                .isThrownBy(() -> Disk.open(image, folder.resolve("disk"), BYTES + 512))
+                .isThrownBy(() -> Disk.open(image, folder.resolve("disk"), BYTES - 512))
                 .withMessageContaining("is of a disk of 1000448 bytes over an image of 300000");
         byte[] map = Files.readAllBytes(folder.resolve("disk/map"));
         map[9]++;
