@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
@@ -58,15 +59,15 @@ public final class RamCommands implements CommandGroup {
             case "status" -> status();
             case "copies" -> copies();
             case "migrate" -> {
-                replica(a.word(0)).migrate();
+                replica(guest(a.word(0))).migrate();
                 yield "It goes on there in a moment.";
             }
             case "pause" -> {
-                ram.pause(a.word(0));
+                ram.pause(guest(a.word(0)));
                 yield "It is not protected, and what it sends is not held.";
             }
             case "resume" -> {
-                ram.resume(a.word(0));
+                ram.resume(guest(a.word(0)));
                 yield "It is copied again.";
             }
             default -> throw new IllegalArgumentException("There is no command " + command);
@@ -78,6 +79,15 @@ public final class RamCommands implements CommandGroup {
         return kind.equals("GUEST")
                 ? ram.replicas().stream().map(Replica::guest).toList()
                 : List.of();
+    }
+
+    /// A VM's guest name is its deployment's name and a hash. The hash may be left out where that is unambiguous.
+    private String guest(String name) {
+        List<String> matching = ram.replicas().stream()
+                .map(Replica::guest)
+                .filter(guest -> guest.equals(name) || guest.matches(Pattern.quote(name) + "-[0-9a-f]{8}"))
+                .toList();
+        return matching.size() == 1 ? matching.getFirst() : name;
     }
 
     private Replica replica(String guest) {
