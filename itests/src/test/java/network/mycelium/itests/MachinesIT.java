@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
+import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -100,42 +101,19 @@ class MachinesIT {
                 .getFirst();
     }
 
-    /// Whether a node needs what keeps copies of machines.
-    private static boolean needsRam(int node) throws IOException {
-        return rows(network.nodes.get(node), "component", "list").stream()
-                .anyMatch(row -> row.getString("name").equals("ram")
-                        && row.get("holders").toString().contains("containers"));
-    }
-
     private static List<ProcessHandle> qemus() {
         return new Qemus(begun, "counter", "kept", "moving").running();
     }
 
-    /// Types a line at the serial console of a machine, from the founder, until the answer is seen.
-    private static void typeAtConsole(String name, String line, String answer) throws IOException {
-        Path seen = temp.resolve("console");
-        String command = "%s/mycelium --home %s vm console %s"
-                .formatted(NodeProcess.dist(), network.nodes.getFirst().home, name);
-        var builder = new ProcessBuilder("script", "--quiet", "--flush", "--command", command, "/dev/null")
-                .redirectErrorStream(true)
-                .redirectOutput(seen.toFile());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process terminal = builder.start();
-        try {
-            await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-                terminal.getOutputStream().write((line + "\r").getBytes(US_ASCII));
-                terminal.getOutputStream().flush();
-                assertThat(seen).content().contains(answer);
-            });
-        } finally {
-            terminal.descendants().forEach(ProcessHandle::destroyForcibly);
-            terminal.destroyForcibly();
-        }
-    }
-
     @Test
     @Order(Order.DEFAULT + 1)
-    void nothing_of_them_is_left_when_the_component_is_unloaded() {
+    void nothing_of_them_is_left_when_their_disks_are_deleted_and_the_component_is_unloaded() throws IOException {
+        NodeProcess founder = network.nodes.getFirst();
+        founder.send("component", "load", "containers").ok();
+        for (JSONObject disk : rows(founder, "vm", "disks")) {
+            founder.send("vm", "delete-disk", disk.getString("machine"), disk.getString("disk"), "--yes")
+                    .ok();
+        }
         for (int i = 0; i < 3; i++) {
             int host = i;
             await().atMost(SOON.multipliedBy(2))
@@ -163,7 +141,7 @@ class MachinesIT {
                 .satisfies(row -> assertThat(row.getString("address")).isEqualTo(counter.getHostString()));
 
         assertThat(qemus()).hasSize(1);
-        typeAtConsole("counter", "echo $((6 * 7))nd", "42nd");
+        new MachineConsole(network.nodes.getFirst(), temp).type("counter", "echo $((6 * 7))nd", "42nd");
 
         network.container("undeploy", "counter").ok();
         await().atMost(SOON).until(() -> qemus().isEmpty());
@@ -232,7 +210,7 @@ class MachinesIT {
                         .untilAsserted(
                                 () -> assertThat(network.holders("moving")).containsExactly(target));
                 // It had a copy for that time alone.
-                await().atMost(SOON).until(() -> qemus().size() == 1 && !needsRam(target));
+                await().atMost(SOON).until(() -> qemus().size() == 1);
                 assertThat(count(socket, 1)).containsExactly(2 * move + 1);
             }
         }

@@ -64,6 +64,7 @@ public final class Engine {
     private final Fitness fitness;
     private final Thread opening = Thread.ofVirtual().name("containers-open").unstarted(this::begin);
     private volatile ContainersConfig config;
+    private volatile boolean leavesContainers;
 
     @Activate
     public Engine(BundleContext context, ContainersConfig config, @Reference Host host, @Reference Presence presence)
@@ -265,9 +266,22 @@ public final class Engine {
         return List.copyOf(adopted.keySet());
     }
 
-    private static void close(Runtime runtime) {
+    /// Has the containers that still exist when this component stops run on, for its next activation to adopt.
+    public void leaveContainers() {
+        leavesContainers = true;
+    }
+
+    public boolean leavesContainers() {
+        return leavesContainers;
+    }
+
+    private void close(Runtime runtime) {
         try {
-            runtime.close();
+            if (leavesContainers) {
+                runtime.leave();
+            } else {
+                runtime.close();
+            }
         } catch (RuntimeFault e) {
             LOG.log(Level.WARNING, "Containers may be left: {0}", e.getMessage());
         }

@@ -121,6 +121,11 @@ public record Deployment(
         return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.LOCAL);
     }
 
+    /// Whether it is a VM whose nodes acquire its fencing lease themselves, instead of the director.
+    public boolean hasOwnFence() {
+        return hasCopy() || machine.isPresent() && machine.get().assigned().ownFence();
+    }
+
     /// What the network knows the service by: `NAME.NAMESPACE`.
     public String key() {
         return name + "." + namespace;

@@ -4,9 +4,13 @@ import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.ImageFault;
@@ -37,6 +41,7 @@ public final class DeployCommands implements CommandGroup {
     private final Engine engine;
     private final Director director;
     private final Directing directing;
+    private final MachineChanges machines;
     private final Services services;
     private final Statements statements;
     private final SealedStatements sealed;
@@ -46,6 +51,7 @@ public final class DeployCommands implements CommandGroup {
     public DeployCommands(
             @Reference Engine engine,
             @Reference Director director,
+            @Reference InstanceStates states,
             @Reference Services services,
             @Reference Volumes volumes,
             @Reference Statements statements,
@@ -54,6 +60,7 @@ public final class DeployCommands implements CommandGroup {
         this.engine = engine;
         this.director = director;
         this.directing = new Directing(engine.addresses(), director, volumes::near);
+        this.machines = new MachineChanges(director, directing, states, sealed);
         this.services = services;
         this.statements = statements;
         this.sealed = sealed;
@@ -112,19 +119,28 @@ public final class DeployCommands implements CommandGroup {
     private Object deploy(Arguments a, PrintStream out) throws Exception {
         Map<String, Object> fields = DeploymentWords.fields(a);
         boolean whole = a.has("--file");
+        Optional<DiskOrder> order =
+                a.has(DeploymentWords.NEW_DISK) ? MachineChanges.order(Optional.empty()) : Optional.empty();
         if (a.has("--dry-run")) {
-            return explained(directing.directive(wanted(fields, whole)));
+            return explained(directing.directive(
+                    machines.check(wanted(fields, whole), order).document()));
         }
+        var change = new AtomicReference<MachineChanges.Change>();
         Directive signed = director.change(
                 Directing.key(Directing.instance(fields)),
                 now -> {
-                    Document document = wanted(fields, whole);
+                    change.set(machines.check(wanted(fields, whole), order));
+                    Document document = machines.seal(change.get());
                     VolumeKeys.prepare(document.deployment(), sealed);
                     return directing.directive(document);
                 },
                 a.has("--force"));
         if (statements.waits("directive", signed.key())) {
             return statements.told("directive", signed.key());
+        }
+        machines.signed(change.get());
+        if (!a.has("--json")) {
+            change.get().notes().forEach(out::println);
         }
         Deployment deployment = Directing.document(signed).deployment();
         int seconds = a.number("--wait", WAIT_SECONDS);
@@ -182,6 +198,7 @@ public final class DeployCommands implements CommandGroup {
     private Object undeploy(String instance) throws Exception {
         Directive directive = directing.named(instance);
         director.withdraw(directive.key());
+        machines.release(Optional.of(Directing.document(directive).deployment()));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
                 : "%s ends on all nodes.%s".formatted(instance, Directing.document(directive).deployment().hasLocalVolume() ? " Its volumes stay; see `volume list`." : "");

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.command;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,9 @@ import java.util.TreeMap;
 import network.mycelium.component.DesiredKind;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.volume.VolumeKeys;
@@ -27,19 +30,21 @@ public final class DeploymentParts implements DesiredKind {
     private static final String IMAGE = "image";
     private static final String PORTS = "ports";
     /// What the part's own name says, and what the network chose.
-    private static final Set<String> NOT_SAID = Set.of(NAME, NAMESPACE, "address", "uid", "revision", Document.IMAGE_VOLUMES);
+    private static final Set<String> NOT_SAID = Set.of(NAME, NAMESPACE, "address", "uid", "revision", Document.IMAGE_VOLUMES, Machine.Assigned.FIELD);
 
     private final Director director;
     private final Directing directing;
+    private final MachineChanges machines;
     private final Preparation preparation;
 
     @Activate
     public DeploymentParts(
             @Reference Engine engine,
             @Reference Director director,
+            @Reference InstanceStates states,
             @Reference SealedStatements sealed,
             @Reference Volumes volumes) {
-        this(director, new Directing(engine.addresses(), director, volumes::near), new Preparation() {
+        this(new MachineChanges(director, new Directing(engine.addresses(), director, volumes::near), states, sealed), new Preparation() {
             @Override
             public Document prepare(Document document, Directing directing) throws Exception {
                 Document pinned = new Pinning(engine, directing).pinned(document, false);
@@ -54,9 +59,10 @@ public final class DeploymentParts implements DesiredKind {
         });
     }
 
-    DeploymentParts(Director director, Directing directing, Preparation preparation) {
-        this.director = director;
-        this.directing = directing;
+    DeploymentParts(MachineChanges machines, Preparation preparation) {
+        this.director = machines.director();
+        this.directing = machines.directing();
+        this.machines = machines;
         this.preparation = preparation;
     }
 
@@ -112,7 +118,7 @@ public final class DeploymentParts implements DesiredKind {
             throw new IllegalArgumentException("%s: a deployment has no such field%s"
                     .formatted(unknown[0], unknown.length < 2 ? "" : " " + unknown[1]));
         }
-        Map<String, Object> after = fields(wanted);
+        Map<String, Object> after = fields(read.isPresent() ? checked(wanted) : wanted);
         // Those of the image, which nobody said.
         before.map(old -> old.get(PORTS)).ifPresent(ports -> after.putIfAbsent(PORTS, ports));
         return new Change(before, Optional.of(after), new Deed() {
@@ -120,7 +126,9 @@ public final class DeploymentParts implements DesiredKind {
             public void run(boolean force) throws Exception {
                 // Anew, for others that were deployed meanwhile have their addresses.
                 Document ready = preparation.prepare(directing.changed(said, true), directing);
-                director.replace(read, directing.directive(ready), force);
+                MachineChanges.Change change = machines.check(ready, Optional.empty());
+                director.replace(read, directing.directive(machines.seal(change)), force);
+                machines.signed(change);
             }
 
             @Override
@@ -133,6 +141,15 @@ public final class DeploymentParts implements DesiredKind {
                 preparation.findImage(wanted, directing);
             }
         });
+    }
+
+    /// As it would be signed, so that unchanged user data is no difference.
+    private Document checked(Document wanted) {
+        try {
+            return machines.check(wanted, Optional.empty()).document();
+        } catch (IOException e) {
+            throw new IllegalArgumentException("machine: " + e.getMessage(), e);
+        }
     }
 
     /// With the name that the part has.
@@ -168,9 +185,9 @@ public final class DeploymentParts implements DesiredKind {
     @Override
     public Change removal(String part) {
         Optional<Directive> read = Optional.ofNullable(directing.all().get(part));
-        return new Change(
-                read.map(directive -> fields(directing.standing(directive))),
-                Optional.empty(),
-                force -> director.withdraw(read.orElseThrow()));
+        return new Change(read.map(directive -> fields(directing.standing(directive))), Optional.empty(), force -> {
+            director.withdraw(read.orElseThrow());
+            machines.release(read.map(Directing::document).map(Document::deployment));
+        });
     }
 }

@@ -17,12 +17,13 @@ final class DeploymentWords {
     static final String USAGE = "[NAME] --image IMAGE|--vm IMAGE [--replicas N|all] [--port PORT[:TARGET][/udp] ...]"
             + " [--set VARIABLE=VALUE ...] [--volume SOURCE:TARGET[:ro] ...] [--config NAME ...] [--secret NAME ...]"
             + " [--memory MIB] [--processors N] [--class CLASS] [--roles R,...] [--labels K=V,...] [--spread LABEL]"
-            + " [--disk GIB] [--ssh-key FILE ...] [--user-data FILE] [--ram-backup]"
+            + " [--disk GIB] [--new-disk] [--ssh-key FILE ...] [--user-data FILE] [--ram-backup]"
             + " [--update rolling|blue-green] [--once] [--namespace NAMESPACE] [--command WORD ...] [--dry-run]"
             + " [--wait SECONDS] [--force] | --file FILE [--dry-run] [--wait SECONDS] [--force]";
+    static final String NEW_DISK = "--new-disk";
     private static final String VM = "--vm";
     private static final String RAM_BACKUP = "--ram-backup";
-    static final List<String> FLAGS = List.of("--once", "--force", "--dry-run", RAM_BACKUP);
+    static final List<String> FLAGS = List.of("--once", "--force", "--dry-run", RAM_BACKUP, NEW_DISK);
     static final List<String> VALUED = List.of(
             "--image",
             VM,

@@ -79,6 +79,18 @@ final class Directing {
         return before != null && standing(before).deployment().image().equals(deployment.image());
     }
 
+    /// The document of a VM.
+    ///
+    /// @throws IllegalArgumentException if no VM is deployed under that name
+    Document machine(String instance) {
+        Document document = standing(named(instance));
+        if (document.deployment().machine().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s is no virtual machine; `vm list` shows those that there are.".formatted(instance));
+        }
+        return document;
+    }
+
     /// As it was signed last.
     static Document document(Directive directive) {
         return Document.parse(Directed.document(directive).orElseThrow());
@@ -202,8 +214,8 @@ final class Directing {
                         Instant.EPOCH,
                         List.of(),
                         Map.of(Directed.setting(deployment.instance()), document.text()),
-                        // The two of a pair take their fences themselves.
-                        deployment.singleton() && !deployment.hasCopy() ? Once.FENCED : Once.NO)
+                        // The nodes of a VM take its fences themselves.
+                        deployment.singleton() && !deployment.hasOwnFence() ? Once.FENCED : Once.NO)
                 .of(
                         deployment.instance(),
                         new Needs(

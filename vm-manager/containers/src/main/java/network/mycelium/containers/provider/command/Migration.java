@@ -3,147 +3,160 @@ package network.mycelium.containers.provider.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import network.mycelium.component.Directive;
-import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
-import network.mycelium.containers.core.Deployment;
+import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.command.DiskOrders.Signing;
 import network.mycelium.containers.provider.command.SnapshotOrders.Asking;
 import network.mycelium.containers.runtime.RuntimeFault;
 
-/// Moves a virtual machine to another node while it runs: it goes on where its copy is. One that has none gets one for
-/// that time.
+/// Live-migrates a VM. Its node replicates it to the target and hands it over; this starts that and follows it.
 ///
-/// @param out told how far it is; null to tell nothing
-record Migration(
-        Director director, Directing directing, Places places, Asking asking, Signing signing, PrintStream out) {
+/// @param out receives progress; null for none
+record Migration(MachineChanges changes, Places places, Asking asking, Signing signing, PrintStream out) {
     /// To copy the memory and the disk.
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration BETWEEN = Duration.ofMillis(250);
-    /// Of the node that it was moved to, among all that the deployment prefers.
-    private static final int WEIGHT = 100;
+    /// For the director to place the VM on the target.
+    private static final Duration PLACEMENT = Duration.ofSeconds(30);
 
-    /// Has the network run it so from now on.
-    interface Signing {
-        void sign(Directive directive) throws Exception;
-    }
+    private static final Duration POLL = Duration.ofMillis(250);
 
-    /// What a node says of a machine.
-    ///
-    /// @param settled whether the node has the fence of its deployment
-    /// @param copy how far its copy is; empty if it has none
-    /// @param backup who has it
-    private record Standing(String node, boolean settled, String copy, String backup) {}
-
-    /// @param to a node's name or peer id; empty: where its copy is, or where the network finds room
+    /// @param to a node's name or peer ID; empty: its standby, or the node with the fewest workloads
     /// @return the name of the node where it runs now
     String move(String instance, String to) throws Exception {
-        Document before = directing.standing(directing.named(instance));
-        Deployment deployment = before.deployment();
-        if (deployment.machine().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s is no virtual machine; `vm list` shows those that there are.".formatted(instance));
+        Document document = changes.directing().machine(instance);
+        Optional<String> named = to.isEmpty() ? Optional.empty() : Optional.of(peer(to));
+        StateBinding binding = binding(instance);
+        String from = binding.owner();
+        if (!Boolean.TRUE.equals(status(from, instance).get("runs"))) {
+            throw new IllegalStateException("%s does not run now; `vm list` says why.".formatted(instance));
         }
-        // First what no time can mend.
-        Optional<String> target = to.isEmpty() ? Optional.empty() : Optional.of(peer(to));
-        String from = running(instance)
-                .map(Standing::node)
-                .orElseThrow(() -> new IllegalStateException(
-                        "%s does not run now; `container services %s` tells more.".formatted(instance, instance)));
-        if (target.filter(from::equals).isPresent()) {
+        String target = named.orElseGet(() -> target(binding, instance));
+        if (target.equals(from)) {
             throw new IllegalArgumentException("%s runs on %s already.".formatted(instance, to));
         }
-        if (!deployment.hasCopy()
-                || target.filter(node -> !places.nodes(instance).contains(node)).isPresent()) {
-            signing.sign(directing.directive(changed(before, true, pair(from, target))));
-        }
-        String now = from;
-        try {
-            now = await(instance, from, target);
-            return places.name(now);
-        } finally {
-            Directive present = directing.all().get(instance);
-            // Somebody may have changed it meanwhile, or taken it back.
-            if (!deployment.hasCopy() && present != null) {
-                signing.sign(directing.directive(changed(directing.standing(present), false, Map.of(now, WEIGHT))));
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        if (!document.deployment().hasOwnFence()) {
+            tell("an older version deployed it, so it is suspended once for an update");
+            signing.sign(changes.check(document, Optional.empty()));
+            while (!Boolean.TRUE.equals(status(from, instance).get("movable"))) {
+                pause(deadline, instance, "it has not resumed");
             }
         }
+        order(from, instance, target);
+        await(instance, from, target, deadline);
+        return places.name(target);
+    }
+
+    /// @param target empty cancels the migration
+    private void order(String from, String instance, String target) throws InterruptedException {
+        try {
+            asking.order(from, instance, "move", target);
+        } catch (RuntimeFault | IOException e) {
+            throw new IllegalStateException(
+                    "%s stays on %s: %s.".formatted(instance, places.name(from), e.getMessage()), e);
+        }
+    }
+
+    private boolean isPlaced(String instance, String node) {
+        return changes.director().placement(changes.directing().named(instance)).contains(node);
+    }
+
+    private StateBinding binding(String instance) {
+        return changes.states().bindings(Directing.key(instance)).stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "%s has not started yet, or its node runs an older version.".formatted(instance)));
+    }
+
+    private List<NodeReport> living() {
+        return changes.director().nodes().stream().filter(NodeReport::alive).toList();
     }
 
     private String peer(String to) {
-        List<NodeReport> living =
-                director.nodes().stream().filter(NodeReport::alive).toList();
-        return living.stream()
+        NodeReport target = living().stream()
                 .filter(node -> node.name().equals(to) || node.peer().equals(to))
-                .map(NodeReport::peer)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no node %s now; there are: %s."
                         .formatted(
                                 to,
                                 String.join(
                                         ", ",
-                                        living.stream().map(NodeReport::name).toList()))));
-    }
-
-    /// The node that it leaves is the second of the two, also while a third is still heard to have it.
-    private static Map<String, Integer> pair(String from, Optional<String> target) {
-        return target.map(to -> Map.of(to, WEIGHT, from, WEIGHT / 2)).orElse(Map.of());
-    }
-
-    /// The same machine, with a copy or without.
-    ///
-    /// @param nodes how much it had better run on each, by peer id; empty: as before
-    private static Document changed(Document before, boolean copy, Map<String, Integer> nodes) {
-        Map<String, Object> machine = fields(before.fields().get("machine"));
-        machine.put("ramBackup", copy);
-        Document changed = before.with("machine", machine);
-        if (nodes.isEmpty()) {
-            return changed;
+                                        living().stream().map(NodeReport::name).toList()))));
+        if (target.maintenance().isPresent()) {
+            throw new IllegalArgumentException("%s is in maintenance; end that first.".formatted(to));
         }
-        Map<String, Object> placement = fields(before.fields().get("placement"));
-        List<Object> prefer = new ArrayList<>();
-        before.deployment().placement().prefer().stream()
-                // Another node was where it was moved to before.
-                .filter(each -> each.members().contains("="))
-                .forEach(each -> prefer.add(Map.of("members", each.members(), "weight", each.weight())));
-        new TreeMap<>(nodes).forEach((node, weight) -> prefer.add(Map.of("members", node, "weight", weight)));
-        placement.put("prefer", prefer);
-        return changed.with("placement", placement);
+        return target.peer();
     }
 
-    private static Map<String, Object> fields(Object object) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        if (object instanceof Map<?, ?> map) {
-            map.forEach((name, value) -> fields.put(String.valueOf(name), value));
+    private String target(StateBinding binding, String instance) {
+        return living().stream()
+                .filter(node -> node.maintenance().isEmpty() && !node.peer().equals(binding.owner()))
+                .min(Comparator.comparing(
+                                (NodeReport node) -> !binding.standbys().contains(node.peer()))
+                        .thenComparingInt(node -> node.components().size()))
+                .map(NodeReport::peer)
+                .orElseThrow(() -> new IllegalStateException("No other node can take %s now.".formatted(instance)));
+    }
+
+    /// What a node reports of the VM; empty if it does not respond.
+    private Map<?, ?> status(String node, String instance) throws InterruptedException {
+        try {
+            return asking.order(node, instance, "copy") instanceof Map<?, ?> status ? status : Map.of();
+        } catch (RuntimeFault | IOException e) {
+            tell("%s does not respond: %s".formatted(places.name(node), e.getMessage()));
+            return Map.of();
         }
-        return fields;
     }
 
-    /// Where it runs, by what the nodes themselves say.
-    private Optional<Standing> running(String instance) throws InterruptedException {
-        for (String node : places.nodes(instance)) {
-            try {
-                if (asking.order(node, instance, "copy") instanceof Map<?, ?> told
-                        && Boolean.TRUE.equals(told.get("runs"))) {
-                    return Optional.of(new Standing(
-                            node,
-                            Boolean.TRUE.equals(told.get("settled")),
-                            told.get("state") instanceof String state ? state : "",
-                            told.get("backup") instanceof String backup ? backup : ""));
+    private void await(String instance, String from, String target, long deadline) throws InterruptedException {
+        String said = "";
+        long placedBy = System.nanoTime() + PLACEMENT.toNanos();
+        while (true) {
+            StateBinding binding = binding(instance);
+            if (binding.owner().equals(target)) {
+                Map<?, ?> status = status(target, instance);
+                if (Boolean.TRUE.equals(status.get("runs")) && Boolean.TRUE.equals(status.get("settled"))) {
+                    return;
                 }
-            } catch (RuntimeFault | IOException e) {
-                tell("%s does not answer: %s".formatted(places.name(node), e.getMessage()));
+            } else if (!binding.owner().equals(from)) {
+                throw new IllegalStateException(
+                        "%s failed over to %s during its migration.".formatted(instance, places.name(binding.owner())));
+            } else {
+                Map<?, ?> status = status(from, instance);
+                if ("".equals(status.get("target")) && Boolean.TRUE.equals(status.get("owner"))) {
+                    throw new IllegalStateException("%s stays on %s: %s became unreachable, or cannot run it."
+                            .formatted(instance, places.name(from), places.name(target)));
+                }
+                if (isPlaced(instance, target)) {
+                    placedBy = System.nanoTime() + PLACEMENT.toNanos();
+                } else if (System.nanoTime() - placedBy > 0) {
+                    order(from, instance, "");
+                    throw new IllegalStateException("%s stays on %s: %s has no capacity for it."
+                            .formatted(instance, places.name(from), places.name(target)));
+                }
+                String state = status.get("state") instanceof String text ? text : "being prepared";
+                if (!state.equals(said) && Boolean.TRUE.equals(status.get("owner"))) {
+                    tell("its standby: " + state);
+                    said = state;
+                }
             }
+            pause(deadline, instance, "its standby: " + said);
         }
-        return Optional.empty();
+    }
+
+    private static void pause(long deadline, String instance, String state) throws InterruptedException {
+        if (System.nanoTime() - deadline > 0) {
+            throw new IllegalStateException(
+                    "%s has not moved after %d minutes (%s). The migration continues; `vm list` shows it."
+                            .formatted(instance, TIMEOUT.toMinutes(), state));
+        }
+        Thread.sleep(POLL);
     }
 
     private void tell(String what) {
@@ -151,48 +164,5 @@ record Migration(
             out.println("  " + what);
             out.flush();
         }
-    }
-
-    /// A copy may not be ready any more when its machine hears this. It is soon again.
-    private void goOn(String node, String instance) throws InterruptedException {
-        try {
-            asking.order(node, instance, "migrate");
-        } catch (RuntimeFault | IOException e) {
-            tell("it is still on %s: %s".formatted(places.name(node), e.getMessage()));
-        }
-    }
-
-    private String await(String instance, String from, Optional<String> target) throws Exception {
-        long begun = System.nanoTime();
-        String said = "";
-        while (System.nanoTime() - begun < LONGEST.toNanos()) {
-            Optional<Standing> standing = running(instance);
-            if (standing.isPresent()) {
-                Standing now = standing.get();
-                boolean isThere =
-                        target.map(now.node()::equals).orElse(!now.node().equals(from));
-                if (isThere && now.settled()) {
-                    return now.node();
-                }
-                String copy = now.copy().isEmpty()
-                        ? "it has no copy yet"
-                        : "its copy on %s: %s".formatted(places.name(now.backup()), now.copy());
-                if (!isThere && !copy.equals(said)) {
-                    tell(copy);
-                    said = copy;
-                }
-                if (!isThere
-                        && now.copy().equals("protected")
-                        && target.map(now.backup()::equals).orElse(true)) {
-                    goOn(now.node(), instance);
-                }
-            }
-            LockSupport.parkNanos(BETWEEN.toNanos());
-            if (Thread.interrupted()) {
-                throw new InterruptedException("Nobody waits any more.");
-            }
-        }
-        throw new IllegalStateException("%s has not moved after %d minutes: %s. `ram status` on its node tells more."
-                .formatted(instance, LONGEST.toMinutes(), said));
     }
 }

@@ -16,6 +16,7 @@ import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.run.Deployments;
+import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.runtime.Container;
 import org.osgi.service.component.annotations.Activate;
@@ -101,17 +102,7 @@ public final class Places {
                 .orElse(peer);
     }
 
-    /// The nodes that have a deployment, by their peer ids: first where it serves, then where it may go on.
-    List<String> nodes(String instance) {
-        return services.get().stream()
-                .filter(view -> instance(view).equals(instance))
-                .flatMap(view -> all(view, Map.of()).stream())
-                .map(Place::node)
-                .distinct()
-                .toList();
-    }
-
-    /// The same for somebody who looks again and again.
+    /// As [#of], for somebody who looks again and again.
     ///
     /// @return those that there are now, perhaps none; empty if nobody wants any
     Optional<List<Place>> now(String words) {
@@ -143,9 +134,16 @@ public final class Places {
                 .toList());
         director.directives().stream()
                 .filter(directive -> directive.key().equals("containers/" + instance))
+                // A VM's standby has neither log nor console.
+                .filter(directive -> all.isEmpty() || !isMachine(directive))
                 .flatMap((Directive directive) -> director.placement(directive).stream())
                 .filter(node -> all.stream().noneMatch(place -> place.node().equals(node)))
                 .forEach(node -> all.add(new Place(instance + "@" + nodes.getOrDefault(node, node), node, instance)));
         return all;
+    }
+
+    private static boolean isMachine(Directive directive) {
+        return Directed.document(directive).isPresent()
+                && Directing.document(directive).deployment().machine().isPresent();
     }
 }

@@ -29,12 +29,7 @@ record SnapshotOrders(Director director, Directing directing, Places places, Ask
     private record Found(String peer, String node, String machine, String name, Instant taken, long bytes) {}
 
     private Deployment machine(String instance) {
-        Deployment deployment = Directing.document(directing.named(instance)).deployment();
-        if (deployment.machine().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s is no virtual machine; `vm list` shows those that there are.".formatted(instance));
-        }
-        return deployment;
+        return directing.machine(instance).deployment();
     }
 
     Shown take(String instance, String name) throws InterruptedException {

@@ -3,7 +3,6 @@ package network.mycelium.containers.provider.machine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import network.mycelium.containers.machines.qemu.Machine;
 import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestDisk;
@@ -11,14 +10,10 @@ import network.mycelium.ram.Standby;
 
 /// A machine that goes on here when the other node dies, if it is wanted here still and may run.
 final class Copy implements Standby {
-    private static final Duration NOTE = Duration.ofSeconds(10);
-
     private final Endophyte of;
     private final RunRight right;
     private final Standby waiting;
     private volatile boolean complete;
-    /// When it was last noted that the disk here is as that of the machine.
-    private long noted = System.nanoTime() - NOTE.toNanos();
 
     Copy(Endophyte of, RunRight right, Standby waiting) {
         this.of = of;
@@ -48,14 +43,6 @@ final class Copy implements Standby {
 
     boolean isComplete() {
         return complete;
-    }
-
-    /// Whether it is to be noted now that the disk here is as that of the machine. For one thread.
-    boolean isToBeNoted() {
-        long now = System.nanoTime();
-        boolean isDue = complete && now - noted >= NOTE.toNanos();
-        noted = isDue ? now : noted;
-        return isDue;
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -40,9 +41,8 @@ final class CopyElsewhere {
         return replication.get() != null;
     }
 
-    /// Whether two other nodes run the machine and have its copy, so that this one is one too many.
-    boolean isSpare() {
-        return places.isSpare();
+    PairPlaces places() {
+        return places;
     }
 
     Optional<Replica> find() {
@@ -83,8 +83,14 @@ final class CopyElsewhere {
     /// @throws IOException in one line for people, if there is none
     void make(Guest guest, Replication.Owner owner) throws IOException {
         IOException last = new IOException("no other node can have a copy of it");
-        for (PeerId other : places.others()) {
+        List<PeerId> others = places.others();
+        if (others.isEmpty()) {
+            places.standbys(List.of());
+        }
+        for (PeerId other : others) {
             try {
+                // First, because it may take over as soon as it has a checkpoint.
+                places.standbys(List.of(other.toString()));
                 replication.get().replicate(guest, other, owner);
                 LOG.log(Level.INFO, "{0} gets a copy at {1}", machine, other);
                 return;
@@ -97,8 +103,9 @@ final class CopyElsewhere {
 
     /// Brings the machine and its copy to where the network wants them. To be called again and again.
     ///
+    /// @param isReplicated whether it has a standby also while it is not migrated
     /// @return whether nobody has heard the machine for so long that its copy may have gone on
-    boolean isLost(Replica replica) {
+    boolean isLost(Replica replica, boolean isReplicated) {
         boolean isHeld = replica.status().state().equals("waits for the backup");
         long now = System.nanoTime();
         heldSince = !isHeld ? 0 : heldSince == 0 ? now : heldSince;
@@ -108,7 +115,7 @@ final class CopyElsewhere {
         }
         // A first copy waits for its node without end, so the network has to tell that this one is gone.
         if (isReady() || isFirst(replica)) {
-            move(replica);
+            move(replica, isReplicated);
         }
         return false;
     }
@@ -122,8 +129,8 @@ final class CopyElsewhere {
         find().filter(CopyElsewhere::isFirst).ifPresent(Replica::stop);
     }
 
-    private void move(Replica replica) {
-        switch (places.move(replica.backup())) {
+    private void move(Replica replica, boolean isReplicated) {
+        switch (places.move(replica.backup(), isReplicated)) {
             case HAND_OVER -> {
                 if (!isFirst(replica)) {
                     LOG.log(Level.INFO, "{0} goes to {1}, for the network has it there", machine, replica.backup());
@@ -131,11 +138,7 @@ final class CopyElsewhere {
                 }
             }
             case COPY_ELSEWHERE -> {
-                LOG.log(
-                        Level.INFO,
-                        "{0} leaves its copy at {1}, for another node is to have one",
-                        machine,
-                        replica.backup());
+                LOG.log(Level.INFO, "{0} drops its standby on {1}", machine, replica.backup());
                 replica.stop();
             }
             case NONE -> {

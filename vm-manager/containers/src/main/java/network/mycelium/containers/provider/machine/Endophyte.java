@@ -6,9 +6,9 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.machines.qemu.Machine;
@@ -23,11 +23,10 @@ import network.mycelium.ram.Replica;
 import network.mycelium.ram.Replication;
 import network.mycelium.ram.Standby;
 
-/// A virtual machine that goes on elsewhere when its node dies. Two nodes have it: one runs it, the other stands by
-/// with a copy (docs/adr/0036). This is either of them, for as long as the network wants it here. Safe from any thread.
+/// A VM on this node, which either runs it or is its standby (docs/adr/0036). A VM without `ramBackup` has a standby
+/// only while it is migrated. Thread-safe.
 public final class Endophyte implements Replication.Owner {
     private static final Logger LOG = System.getLogger(Endophyte.class.getName());
-    private static final Duration LOOK = Duration.ofMillis(500);
     /// For the other node to get the fence, after a machine went on there.
     private static final Duration MOVED = Duration.ofSeconds(10);
     /// By then the component `ram` is loaded where it can be.
@@ -36,14 +35,15 @@ public final class Endophyte implements Replication.Owner {
     private static final Duration WAITING = Duration.ofSeconds(10);
     /// To go on where the copy is, while this node has little time.
     private static final Duration MOVE = Duration.ofSeconds(5);
+    /// For a reloaded bundle to adopt a detached VM, which has neither disk nor network meanwhile.
+    private static final Duration DETACHED = Duration.ofMinutes(1);
 
     private final MachineEngine engine;
     private final String name;
     private final RunRight right;
     private final Path fence;
     private final CopyElsewhere elsewhere;
-    private final Thread guard = Thread.ofPlatform().daemon().unstarted(() -> repeat(this::renew));
-    private final Thread care = Thread.ofPlatform().daemon().unstarted(() -> repeat(this::look));
+    private final PeriodicTasks tasks;
     private final long begun = System.nanoTime();
 
     private volatile boolean closed;
@@ -51,18 +51,15 @@ public final class Endophyte implements Replication.Owner {
     private volatile boolean leaving;
     /// Null while it does not run here.
     private volatile Machine machine;
-    /// Whether the one that is here goes on elsewhere, so that its disk here is a copy.
-    private volatile boolean isGone;
     /// Called once the last copy is gone; null while it is to have any.
     private volatile Runnable uncopied;
+    private volatile Wanted wanted;
 
     /// Guarded by this, as all below: null while there is none here.
     private Copy copy;
     private MachineSpec spec;
-    private Wanted wanted;
     private boolean prepared;
-    private String problem = "";
-    private final StartTurn turn = new StartTurn(System::nanoTime);
+    private final StartGate gate;
 
     /// @param name of the machine
     /// @param instance of its deployment
@@ -75,42 +72,16 @@ public final class Endophyte implements Replication.Owner {
         this.right = new RunRight(fencing, instance, name);
         this.fence = fence;
         this.elsewhere = elsewhere;
+        this.tasks = new PeriodicTasks(name);
+        this.gate = new StartGate(engine.disks().ownership(), elsewhere.places()::nodes, System::nanoTime);
     }
 
     Endophyte start() throws IOException {
         Files.createDirectories(fence.getParent());
         renew();
-        guard.setName("fence of " + name);
-        guard.start();
-        care.setName("care of " + name);
-        care.start();
+        tasks.start("fence", this::renew);
+        tasks.start("care", this::look);
         return this;
-    }
-
-    private interface Work {
-        void run() throws IOException;
-    }
-
-    private void repeat(Work work) {
-        while (!closed) {
-            try {
-                work.run();
-            } catch (IOException | RuntimeException e) {
-                tell(closed ? "" : String.valueOf(e.getMessage()));
-            }
-            try {
-                Thread.sleep(LOOK);
-            } catch (InterruptedException e) {
-                return;
-            }
-        }
-    }
-
-    private synchronized void tell(String what) {
-        if (!what.equals(problem) && !what.isEmpty()) {
-            LOG.log(Level.WARNING, "{0}: {1}", name, what);
-        }
-        problem = what;
     }
 
     private void renew() throws IOException {
@@ -122,8 +93,8 @@ public final class Endophyte implements Replication.Owner {
     }
 
     /// Why the machine here would not survive this node; empty if it would, or runs elsewhere.
-    synchronized String problem() {
-        return machine == null ? "" : problem;
+    String problem() {
+        return machine == null ? "" : tasks.problem();
     }
 
     public Path fence() {
@@ -140,13 +111,11 @@ public final class Endophyte implements Replication.Owner {
     /// @throws UnfitException if it cannot run here
     /// @throws IOException in one line for people
     public Optional<Machine> run(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
-        if (!isToStart(as, how) || !mayStart(as, how)) {
+        if (!isToStart(as, how) || !mayStart(how)) {
             return Optional.ofNullable(machine);
         }
         try {
-            if (engine.disks().takeCopy(as.name(), as.image(), how.uid(), Instant.now())) {
-                LOG.log(Level.WARNING, "{0} starts from a copy of its disk, for its node is gone", name);
-            }
+            elsewhere.places().standbys(List.of());
             machine = engine.start(as, how);
             return Optional.of(machine);
         } catch (UnfitException e) {
@@ -155,36 +124,47 @@ public final class Endophyte implements Replication.Owner {
         }
     }
 
-    private boolean mayStart(MachineSpec as, Wanted how) throws IOException {
-        boolean isFree;
-        try {
-            isFree = right.take();
-        } catch (IOException e) {
-            synchronized (this) {
-                turn.waitAnew();
-            }
-            throw e;
+    /// Takes over the VM that an earlier process or bundle left running, once its fencing lease is free.
+    public Machine adopt(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
+        if (!elsewhere.places().standbys().isEmpty()) {
+            throw new IOException("its standby may have taken over");
         }
         synchronized (this) {
-            // That took a while. Who has a later disk may have come back meanwhile.
-            boolean isStill = isFree && turn.isNow(engine.known(as, how));
-            if (isStill) {
-                turn.close();
-            } else if (isFree) {
-                right.release();
-            }
-            return isStill;
+            spec = as;
+            wanted = how;
         }
+        right.await(DETACHED);
+        machine = engine.adopt(name, how);
+        return machine;
     }
 
-    /// How this node does that stands by: well if it can go on with the machine.
-    public State standsBy() {
-        synchronized (this) {
-            if (copy != null && copy.isComplete()) {
-                return State.HEALTHY;
-            }
+    /// Asks the gate again, because another node may have reported a newer disk while the lease was acquired.
+    private boolean mayStart(Wanted how) throws IOException {
+        return right.take() && isOpen(how);
+    }
+
+    private synchronized boolean isOpen(Wanted how) throws IOException {
+        if (machine != null || copy != null) {
+            return false;
         }
-        return elsewhere.isSpare() ? State.UNFIT : State.STARTING;
+        boolean isOpen = gate.isOpen(how.claim());
+        if (!isOpen) {
+            right.release();
+        }
+        return isOpen;
+    }
+
+    /// The health of this node's place while the VM does not run here.
+    public synchronized Health standsBy(String document) {
+        if (copy != null) {
+            return isReplicated() && copy.isComplete()
+                    ? new Health(State.HEALTHY, "", document)
+                    : new Health(State.STARTING, "it receives the VM's memory and disk", document);
+        }
+        if (isReplicated() && elsewhere.places().isSpare()) {
+            return new Health(State.UNFIT, "two other nodes have it", document);
+        }
+        return gate.health(engine.runsElsewhere(wanted.deployment()), document);
     }
 
     private boolean isToStart(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
@@ -202,26 +182,17 @@ public final class Endophyte implements Replication.Owner {
         synchronized (this) {
             prepared = true;
             boolean isReady = elsewhere.isPossible() || System.nanoTime() - begun > RAM.toNanos();
-            return machine == null && copy == null && !hasCopy && turn.isNow(engine.known(as, how)) && isReady;
+            return !hasCopy && isOpen(how) && isReady;
         }
     }
 
     /// The machine that ran here is gone, and may start again.
-    public void ended() throws IOException {
-        try {
-            elsewhere.ended();
-            if (isGone) {
-                noteCopy();
-            }
-        } finally {
-            isGone = false;
+    public void ended() {
+        elsewhere.ended();
+        synchronized (this) {
+            gate.reset();
             machine = null;
         }
-    }
-
-    /// The disk here is as that of the node that has the machine.
-    private synchronized void noteCopy() throws IOException {
-        engine.copied(spec, wanted);
     }
 
     /// Makes the same machine, to go on with it.
@@ -234,12 +205,19 @@ public final class Endophyte implements Replication.Owner {
             throw new IOException(name + " is being changed");
         }
         copy = new Copy(this, right, engine.standby(spec, description, wanted));
-        turn.close();
         return copy;
     }
 
     synchronized boolean isHere() {
         return machine != null || copy != null;
+    }
+
+    boolean isReplicated() {
+        return wanted != null && wanted.deployment().hasCopy();
+    }
+
+    boolean runs() {
+        return machine != null;
     }
 
     boolean isClosed() {
@@ -258,7 +236,7 @@ public final class Endophyte implements Replication.Owner {
     synchronized void lost(Copy one) {
         if (copy == one) {
             copy = null;
-            turn.copyLost();
+            gate.reset();
         }
     }
 
@@ -301,30 +279,49 @@ public final class Endophyte implements Replication.Owner {
             then.run();
             return;
         }
-        lookAtCopy();
+        flushCopy();
         Machine runs = machine;
         if (runs == null || runs.container().state() != Container.State.RUNNING) {
             return;
         }
         right.settle();
         Optional<Replica> replica = elsewhere.find();
-        if (replica.isEmpty() && runs.hangs()) {
-            LOG.log(Level.WARNING, "{0} starts anew: its QEMU hangs, and it has no copy", name);
-            end();
-        } else if (replica.isEmpty()) {
-            if (right.isSettled() && !right.holdsCopies() && !leaving && elsewhere.isPossible()) {
-                elsewhere.make(runs, this);
-                tell("");
+        if (replica.isPresent()) {
+            if (elsewhere.isLost(replica.get(), isReplicated())) {
+                end("its standby may have taken over");
             }
-        } else if (elsewhere.isLost(replica.get())) {
-            LOG.log(Level.WARNING, "{0} ends here: its copy may have gone on", name);
-            end();
+        } else if (!isEnding()) {
+            lookAlone(runs);
         }
     }
 
-    private synchronized void lookAtCopy() throws IOException {
-        if (copy != null && copy.isToBeNoted()) {
-            noteCopy();
+    private void lookAlone(Machine runs) throws IOException {
+        if (runs.hangs()) {
+            end("its QEMU does not respond");
+        } else if (elsewhere.places().isOwnedElsewhere()) {
+            end("another node has its current disk");
+        } else if (!isReplicated() && elsewhere.places().target().isEmpty()) {
+            elsewhere.places().standbys(List.of());
+            tasks.recovered();
+        } else if (right.isSettled() && !right.holdsCopies() && !leaving && elsewhere.isPossible()) {
+            elsewhere.make(runs, this);
+            tasks.recovered();
+        }
+    }
+
+    private synchronized boolean isEnding() {
+        return gate.isPaused();
+    }
+
+    private void flushCopy() throws IOException {
+        Optional<NodeDevices> devices;
+        boolean isComplete;
+        synchronized (this) {
+            devices = copy == null ? Optional.empty() : engine.disks().attached(name);
+            isComplete = copy != null && copy.isComplete();
+        }
+        if (devices.isPresent()) {
+            devices.get().flushCopy(isComplete);
         }
     }
 
@@ -340,19 +337,14 @@ public final class Endophyte implements Replication.Owner {
 
     @Override
     public void moved() {
-        isGone = true;
-        end();
+        end("it continues on its standby");
     }
 
-    @Override
-    public void failed() {
-        end();
-    }
-
-    private void end() {
+    private void end(String why) {
+        LOG.log(Level.INFO, "{0} stops on this node: {1}", name, why);
         Machine here = machine;
         synchronized (this) {
-            turn.pause(MOVED);
+            gate.pause(MOVED);
         }
         Thread.ofVirtual().name("end of " + name).start(() -> end(here));
     }
@@ -371,14 +363,11 @@ public final class Endophyte implements Replication.Owner {
     }
 
     /// Nobody wants it here any more.
-    void close() throws IOException {
+    ///
+    /// @param isReload whether a detached VM may be waiting for this bundle's next activation
+    void close(boolean isReload) throws IOException {
         closed = true;
-        for (Thread each : List.of(guard, care)) {
-            // Who gives up a machine that needs no copy is `care` itself, and has more to do.
-            if (each != Thread.currentThread()) {
-                each.interrupt();
-            }
-        }
+        tasks.close();
         Machine left = machine;
         if (left != null) {
             // It went on here at the last moment.
@@ -390,11 +379,14 @@ public final class Endophyte implements Replication.Owner {
             right.close();
         }
         synchronized (this) {
-            turn.close();
-            if (copy == null && spec != null && !isUncopied()) {
-                engine.forget(spec);
+            if (copy == null && !isUncopied()) {
+                engine.forget(name);
             }
         }
-        Files.deleteIfExists(fence);
+        if (isReload) {
+            FenceFile.write(fence, DETACHED);
+        } else {
+            Files.deleteIfExists(fence);
+        }
     }
 }

@@ -4,17 +4,18 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.Director;
 import network.mycelium.component.Lease;
 import network.mycelium.component.fence.Fencing;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.libp2p.Host;
@@ -32,8 +33,8 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// The machines that this node runs or stands by for, and that have a copy. While there are any, this node has the
-/// component `ram`. Safe from any thread.
+/// The VMs that this node runs or is a standby for. While there are any, this node has the component `ram`.
+/// Thread-safe.
 @Component(service = {Endophytes.class, GuestHost.class})
 public final class Endophytes implements GuestHost {
     private static final Logger LOG = System.getLogger(Endophytes.class.getName());
@@ -42,14 +43,16 @@ public final class Endophytes implements GuestHost {
     private static final Duration MOVE = Duration.ofSeconds(10);
 
     private final Bundle node;
+    private final Bundle bundle;
+    private final InstanceStates states;
     private final Engine engine;
     private final MachineEngine machines;
     private final Fencing fencing;
     private final Director director;
     private final ComponentManager components;
     private final Host host;
-    /// By the instances' names. Guarded by this, as all below.
-    private final Map<String, Endophyte> all = new HashMap<>();
+    /// By the instances' names. Changed under the lock of this, as all below; the director reads it without.
+    private final Map<String, Endophyte> all = new ConcurrentHashMap<>();
 
     /// Null while nobody needs it.
     private CompletableFuture<Lease> ram;
@@ -64,9 +67,12 @@ public final class Endophytes implements GuestHost {
             @Reference MachineEngine machines,
             @Reference Fencing fencing,
             @Reference Director director,
+            @Reference InstanceStates states,
             @Reference ComponentManager components,
             @Reference Host host) {
         this.node = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
+        this.bundle = context.getBundle();
+        this.states = states;
         this.engine = engine;
         this.machines = machines;
         this.fencing = fencing;
@@ -119,7 +125,7 @@ public final class Endophytes implements GuestHost {
                             new CopyElsewhere(
                                     name,
                                     () -> replication,
-                                    new PairPlaces(director, host.id(), instance, System::nanoTime)))
+                                    new PairPlaces(director, states, host.id(), instance, System::nanoTime)))
                     .start();
             all.put(instance, there);
         }
@@ -136,6 +142,26 @@ public final class Endophytes implements GuestHost {
         return there != null && there.isHere();
     }
 
+    /// Whether this bundle stops while the node runs on.
+    public boolean isReloading() {
+        return bundle.getState() == Bundle.STOPPING && node.getState() != Bundle.STOPPING;
+    }
+
+    /// Whether a VM runs here and can be live-migrated.
+    public boolean canMove(String instance) {
+        Endophyte there = all.get(instance);
+        return there != null && there.runs() && !there.isUncopied();
+    }
+
+    /// How far the migration of a VM is, or what holds it up.
+    public String progress(String instance) {
+        return copy(instance)
+                .map(Replica::status)
+                .map(status -> "%s, %d MiB sent".formatted(status.state(), status.bytes() >> 20))
+                .or(() -> Optional.ofNullable(all.get(instance)).map(Endophyte::problem))
+                .orElse("");
+    }
+
     /// The copy that a machine of this node has elsewhere.
     public Optional<Replica> copy(String instance) {
         return elsewhere(instance).flatMap(CopyElsewhere::find);
@@ -150,15 +176,15 @@ public final class Endophytes implements GuestHost {
                 .migrate(MOVE);
     }
 
-    private synchronized Optional<CopyElsewhere> elsewhere(String instance) {
+    private Optional<CopyElsewhere> elsewhere(String instance) {
         return Optional.ofNullable(all.get(instance)).map(Endophyte::elsewhere);
     }
 
     /// Why machines of this node would not survive it, by their deployments.
-    public synchronized Map<String, String> problems() {
+    public Map<String, String> problems() {
         Map<String, String> problems = new TreeMap<>();
         all.forEach((instance, each) -> {
-            if (!each.problem().isEmpty()) {
+            if (each.isReplicated() && !each.problem().isEmpty()) {
                 problems.put(instance, each.problem());
             }
         });
@@ -203,9 +229,9 @@ public final class Endophytes implements GuestHost {
         }
     }
 
-    private static void close(Endophyte one) {
+    private void close(Endophyte one) {
         try {
-            one.close();
+            one.close(engine.leavesContainers());
         } catch (IOException e) {
             LOG.log(Level.WARNING, "Something of a virtual machine is left: {0}", e.getMessage());
         }
@@ -233,7 +259,7 @@ public final class Endophytes implements GuestHost {
 
     @Deactivate
     public synchronized void deactivate() {
-        all.values().forEach(Endophytes::close);
+        all.values().forEach(this::close);
         all.clear();
         release();
     }

@@ -1,251 +1,246 @@
 package network.mycelium.containers.provider.machine;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import network.mycelium.containers.provider.machine.StoredDisk.Lineage;
+import network.mycelium.containers.provider.machine.StoredDisk.State;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
-import network.mycelium.files.Sha256;
 import network.mycelium.files.SparseFiles;
 import network.mycelium.files.SteadyFile;
 
-/// Where a node keeps what its virtual machines wrote. A disk outlives its machine's restarts and changes. When nobody
-/// wants the machine any more it stays for an hour, for who withdrew it by mistake. Another image begins another disk.
-///
-/// Safe from any thread: each machine has a folder of its own.
-///
-/// @param begun when this process did; before, the network may have wanted what this node did not hear of
-record MachineDisks(Path home, Instant begun) {
-    static final Duration KEPT = Duration.ofHours(1);
-    /// A copy that is older misses too much of what the machine did.
-    static final Duration FRESH = Duration.ofMinutes(15);
+/// The VM disks on this node. A VM has at most one primary disk here: the one that it runs from, or its standby's copy.
+/// Without an operator's order, only incomplete disks and ancestors of the primary disk are deleted. Thread-safe.
+final class MachineDisks {
+    private static final Pattern DISK = Pattern.compile("[0-9a-f]{%d}(\\.\\d+)?".formatted(StoredDisk.IMAGE_HASH));
+    /// Names the directory of the primary disk, or is empty. Format 2 had no such file.
+    private static final String PRIMARY = "primary";
+    /// Names the VM's deployment, which may no longer exist.
+    private static final String DEPLOYMENT = "deployment";
+    private static final int RUN_ID = 13;
 
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
-    private static final int DIGEST = 16;
-    private static final String UNWANTED = "unwanted";
-    /// Is there while the disk is a copy of one that is written elsewhere. Once that is whole it names this boot:
-    /// what comes from another node is not flushed, so a power cut may leave half of it. Its time is when both were
-    /// alike.
-    private static final String COPY = "copy";
-    /// Has the token of the machine that ran from the disk last. A later one has a greater token.
-    private static final String RUN = "run";
-    /// Has that of the latest one of which this node heard, if that ran elsewhere. The deployment's uid follows.
-    private static final String LATEST = "latest-";
+    private final Path home;
+    private final String node;
+    private final Runnable changed;
+    private final Set<Path> open = new HashSet<>();
 
-    /// What a node has of a machine's disk.
-    enum Held {
-        NOTHING,
-        /// A copy, or a disk of before the machine ran elsewhere.
-        OLDER,
-        /// The machine ran here last, as far as this node can tell.
-        LATEST
+    /// @param node this node's peer ID
+    /// @param changed called after a disk was added or removed, or changed its role
+    MachineDisks(Path home, String node, Runnable changed) {
+        this.home = home;
+        this.node = node;
+        this.changed = changed;
     }
 
-    /// The disk that a machine goes on with, or begins. A restored one stands beside that of before, with a number,
-    /// until a machine has run from it.
-    Path folder(String machine, String image) throws IOException {
-        Path first = first(machine, image);
-        List<Path> all = alike(first);
-        return all.stream()
-                .filter(each -> !isCopy(each))
-                .reduce((older, newer) -> newer)
-                .orElse(all.isEmpty() ? first : all.getLast());
-    }
-
-    private Path first(String machine, String image) {
-        return home.resolve(machine)
-                .resolve(Sha256.of(image.getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST));
-    }
-
-    /// Disks of the same machine and image, the newest last.
-    private static List<Path> alike(Path disk) throws IOException {
-        String digest = disk.getFileName().toString().substring(0, DIGEST);
-        return Folders.within(disk.getParent()).stream()
-                .filter(each -> each.getFileName().toString().startsWith(digest))
-                .sorted(Comparator.comparingInt(MachineDisks::number))
+    /// Names of the VMs that have a directory here.
+    List<String> machines() throws IOException {
+        return Folders.within(home).stream()
+                .map(folder -> folder.getFileName().toString())
                 .toList();
     }
 
-    private static int number(Path disk) {
-        String name = disk.getFileName().toString();
-        return name.length() == DIGEST ? 0 : Integer.parseInt(name.substring(DIGEST + 1));
+    synchronized List<StoredDisk> all(String machine) throws IOException {
+        List<StoredDisk> all = new ArrayList<>();
+        for (Path folder : Folders.within(home.resolve(machine))) {
+            if (DISK.matcher(folder.getFileName().toString()).matches()) {
+                all.add(StoredDisk.read(folder, node));
+            }
+        }
+        return all;
     }
 
-    /// Makes another disk beside that of a machine, for the next one to run from.
-    ///
-    /// @param kept as a snapshot has it
-    Path restored(String machine, String image, Path kept) throws IOException {
-        Path first = first(machine, image);
-        List<Path> before = alike(first);
-        Path next = first.resolveSibling(
-                "%s.%d".formatted(first.getFileName(), before.isEmpty() ? 1 : number(before.getLast()) + 1));
-        Folders.remove(next);
-        beginCopy(next);
-        boolean done = false;
+    /// A complete disk by its ID.
+    Optional<StoredDisk> find(String machine, String id) throws IOException {
+        return all(machine).stream()
+                .filter(disk -> disk.id().equals(id) && disk.state() != State.INCOMPLETE)
+                .findFirst();
+    }
+
+    synchronized Optional<StoredDisk> primary(String machine) throws IOException {
+        Path pointer = home.resolve(machine).resolve(PRIMARY);
+        if (!Files.exists(pointer)) {
+            return LegacyDisks.primary(all(machine));
+        }
+        Path folder = pointer.resolveSibling(Files.readString(pointer));
+        return all(machine).stream()
+                .filter(disk -> disk.folder().equals(folder))
+                .findFirst();
+    }
+
+    private void point(String machine, Optional<StoredDisk> primary) throws IOException {
+        AtomicFiles.write(
+                home.resolve(machine).resolve(PRIMARY),
+                primary.map(disk -> disk.folder().getFileName().toString()).orElse(""));
+        changed.run();
+    }
+
+    private static String machine(StoredDisk disk) {
+        return disk.folder().getParent().getFileName().toString();
+    }
+
+    /// The deployment that a VM's disks belong to, if it was recorded.
+    Optional<String> deployment(String machine) throws IOException {
+        Path file = home.resolve(machine).resolve(DEPLOYMENT);
+        return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    }
+
+    /// Records it, if the VM has a directory here.
+    synchronized void deployment(String machine, String deployment) throws IOException {
+        if (Files.isDirectory(home.resolve(machine)) && deployment(machine).isEmpty()) {
+            AtomicFiles.write(home.resolve(machine).resolve(DEPLOYMENT), deployment);
+        }
+    }
+
+    /// Adds an incomplete disk beside the others.
+    synchronized StoredDisk create(String machine, String image, Lineage lineage) throws IOException {
+        AtomicFiles.createFolders(home.resolve(machine));
+        // Fixes which disk of format 2 is the primary one, before there are others.
+        point(machine, primary(machine));
+        Path first = home.resolve(machine).resolve(StoredDisk.folderName(image));
+        Path folder = first;
+        for (int number = 1; Files.exists(folder); number++) {
+            folder = first.resolveSibling(first.getFileName() + "." + number);
+        }
+        AtomicFiles.createFolders(folder);
+        var disk = new StoredDisk(folder, StoredDisk.id(folder, random()), image, State.INCOMPLETE, lineage);
+        disk.write();
+        return disk;
+    }
+
+    private static String random() {
+        return UUID.randomUUID().toString().substring(0, RUN_ID);
+    }
+
+    /// Adds the disk of a standby. The former primary disk is retained.
+    synchronized StoredDisk beginCopy(String machine, String image, Lineage source) throws IOException {
+        StoredDisk copy = create(machine, image, source);
+        point(machine, Optional.empty());
+        return copy;
+    }
+
+    /// Adds a disk with the content of a snapshot. It is incomplete until a VM runs from it.
+    StoredDisk restore(String machine, String image, Path snapshot) throws IOException {
+        StoredDisk disk = create(machine, image, Lineage.NONE);
         try {
-            for (Path file : Folders.within(kept)) {
-                Path to = next.resolve(file.getFileName());
+            for (Path file : Folders.within(snapshot)) {
+                Path to = disk.folder().resolve(file.getFileName());
                 SparseFiles.copy(file, to);
                 try (SteadyFile copy = SteadyFile.open(to)) {
                     copy.sync();
                 }
             }
-            AtomicFiles.sync(next);
-            done = true;
-            return next;
-        } finally {
-            if (!done) {
-                Folders.remove(next);
-            }
+            AtomicFiles.sync(disk.folder());
+            return disk;
+        } catch (IOException e) {
+            abandon(disk);
+            throw e;
         }
     }
 
-    /// @param uid of the deployment: what was copied for one of that name before is of no use
-    /// @param elsewhere token of the latest machine of which other nodes tell; it is remembered. 0 if there is none
-    Held held(String machine, String image, String uid, long elsewhere) throws IOException {
-        Path folder = folder(machine, image);
-        Path latest = folder.resolve(LATEST + uid);
-        boolean isOf = Files.exists(latest) || !isCopy(folder) && Files.exists(folder.resolve(RUN));
-        if (!isOf) {
-            return Held.NOTHING;
-        }
-        if (elsewhere > latest(machine, image, uid)) {
-            AtomicFiles.write(latest, Long.toString(elsewhere));
-        }
-        return isCopy(folder) || token(folder.resolve(RUN)) < token(latest) ? Held.OLDER : Held.LATEST;
-    }
-
-    /// The token of the latest machine of a deployment of which this node knows; 0 if it has nothing of it.
-    long latest(String machine, String image, String uid) throws IOException {
-        Path folder = folder(machine, image);
-        return Math.max(token(folder.resolve(RUN)), token(folder.resolve(LATEST + uid)));
-    }
-
-    private static long token(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return 0;
-        }
-        try {
-            return Long.parseLong(Files.readString(file));
-        } catch (NumberFormatException e) {
-            throw new IOException("%s is damaged: without it, the disk beside it may be used".formatted(file), e);
-        }
-    }
-
-    /// The disk is whole and as the one of the node that has the machine now.
+    /// Makes a standby's disk the primary one, and deletes the earlier copies that it supersedes.
     ///
-    /// @param uid of its deployment
-    /// @param elsewhere that machine's token
-    void copied(String machine, String image, String uid, long elsewhere) throws IOException {
-        Path folder = folder(machine, image);
-        if (!Files.isDirectory(folder)) {
+    /// @param copy complete and flushed
+    synchronized void completeCopy(StoredDisk copy) throws IOException {
+        if (StoredDisk.read(copy.folder(), node).state() != State.INCOMPLETE) {
             return;
         }
-        Path latest = folder.resolve(LATEST + uid);
-        if (!Files.exists(latest) || elsewhere > token(latest)) {
-            AtomicFiles.write(latest, Long.toString(elsewhere));
-        }
-        Path mark = folder.resolve(COPY);
-        if (isCopy(folder) && Files.readString(mark).equals(boot())) {
-            Files.setLastModifiedTime(mark, FileTime.from(Instant.now()));
-        } else {
-            AtomicFiles.write(mark, boot());
-        }
+        copy.as(State.COPY, copy.lineage()).write();
+        point(machine(copy), Optional.of(copy));
+        List<String> superseded = copy.lineage().next("", "", true).ancestors();
+        prune(
+                copy,
+                other -> other.state() == State.COPY
+                        && superseded.contains(other.lineage().run()));
     }
 
-    private static String boot() throws IOException {
-        return Files.readString(BOOT).strip();
-    }
-
-    /// Has the next machine go on with the copy of its disk, as after a power cut.
+    /// Records that a VM runs from a disk, and deletes the disk's ancestors.
     ///
-    /// @param uid of its deployment
-    /// @return false if there is none that is whole and fresh
-    boolean takeCopy(String machine, String image, String uid, Instant now) throws IOException {
-        Path folder = folder(machine, image);
-        Path mark = folder.resolve(COPY);
-        boolean isWhole = Files.exists(mark)
-                && Files.exists(folder.resolve(LATEST + uid))
-                && Files.readString(mark).equals(boot())
-                && Files.getLastModifiedTime(mark).toInstant().plus(FRESH).isAfter(now);
-        if (isWhole) {
-            own(folder);
-        }
-        return isWhole;
+    /// @param disk flushed
+    /// @param isFailover whether it is a copy that has every acknowledged write of its source
+    synchronized StoredDisk own(StoredDisk disk, String image, String order, boolean isFailover) throws IOException {
+        Lineage lineage = disk.lineage().next(order, random(), isFailover || disk.state() == State.ORIGINAL);
+        var owned = new StoredDisk(disk.folder(), disk.id(), image, State.ORIGINAL, lineage);
+        owned.write();
+        point(machine(disk), Optional.of(owned));
+        prune(owned, other -> lineage.ancestors().contains(other.lineage().run()));
+        return owned;
     }
 
-    private static boolean isCopy(Path folder) {
-        return Files.exists(folder.resolve(COPY));
-    }
-
-    /// What a copy was given until its node died may be half of a change, so both begin anew then.
-    ///
-    /// @param copy whether it is to be one
-    static void prepare(Path folder, boolean copy) throws IOException {
-        if (copy) {
-            for (Path before : alike(folder)) {
-                Folders.remove(before);
-            }
-            beginCopy(folder);
-        } else if (isCopy(folder)) {
-            Folders.remove(folder);
-        }
-    }
-
-    private static void beginCopy(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        Files.createFile(folder.resolve(COPY));
-    }
-
-    /// The machine goes on with it here, and with no other.
-    ///
-    /// @param token that of the machine
-    static void own(Path folder, long token) throws IOException {
-        AtomicFiles.write(folder.resolve(RUN), Long.toString(token));
-        own(folder);
-    }
-
-    private static void own(Path folder) throws IOException {
-        AtomicFiles.delete(folder.resolve(COPY));
-        for (Path other : alike(folder)) {
-            if (!other.equals(folder)) {
-                Folders.remove(other);
+    private void prune(StoredDisk primary, Predicate<StoredDisk> superseded) throws IOException {
+        for (StoredDisk other : all(machine(primary))) {
+            if (!other.folder().equals(primary.folder()) && !open.contains(other.folder()) && superseded.test(other)) {
+                remove(other);
             }
         }
     }
 
-    /// Its machine is gone.
-    static void leave(Path folder) throws IOException {
-        if (isCopy(folder)) {
-            Folders.remove(folder);
+    /// A crash leaves the whole disk or none.
+    private void remove(StoredDisk disk) throws IOException {
+        Path doomed = AtomicFiles.temporary(disk.folder().getParent());
+        AtomicFiles.move(disk.folder(), doomed);
+        Folders.remove(doomed);
+        changed.run();
+    }
+
+    /// Deletes a disk if it never became complete.
+    synchronized void abandon(StoredDisk disk) throws IOException {
+        if (Files.isDirectory(disk.folder())) {
+            StoredDisk now = StoredDisk.read(disk.folder(), node);
+            if (now.id().equals(disk.id()) && now.state() == State.INCOMPLETE) {
+                remove(disk);
+            }
         }
     }
 
-    /// Forgets what nobody has wanted for an hour in which this node heard the network.
-    ///
-    /// @param wanted machines that the network wants, by their names, wherever they run
-    void sweep(Set<String> wanted, Instant now) throws IOException {
-        if (!Files.isDirectory(home)) {
-            return;
+    /// Deletes what a crash left unfinished. Must be called before any disk is created.
+    synchronized void clean(String machine) throws IOException {
+        for (StoredDisk disk : all(machine)) {
+            abandon(disk);
         }
-        for (Path machine : Folders.within(home)) {
-            Path mark = machine.resolve(UNWANTED);
-            if (wanted.contains(machine.getFileName().toString())) {
-                Files.deleteIfExists(mark);
-            } else if (!Files.exists(mark)) {
-                Files.createFile(mark);
-                Files.setLastModifiedTime(mark, FileTime.from(now));
-            } else if (begun.plus(KEPT).isBefore(now)
-                    && Files.getLastModifiedTime(mark).toInstant().plus(KEPT).isBefore(now)) {
-                Folders.remove(machine);
+        for (Path entry : Folders.within(home.resolve(machine))) {
+            if (AtomicFiles.isTemporary(entry)) {
+                Folders.remove(entry);
             }
         }
+    }
+
+    /// Deletes a disk on an operator's order. The snapshots of the VM go with its last disk.
+    synchronized void delete(StoredDisk disk) throws IOException {
+        if (open.contains(disk.folder())) {
+            throw inUse(disk);
+        }
+        String machine = machine(disk);
+        point(machine, primary(machine).filter(primary -> !primary.folder().equals(disk.folder())));
+        remove(disk);
+        if (all(machine).isEmpty()) {
+            Folders.remove(home.resolve(machine));
+        }
+    }
+
+    /// Reserves a disk for one VM or export, and protects it from deletion, until the result is closed.
+    synchronized Closeable lock(StoredDisk disk) throws IOException {
+        if (!open.add(disk.folder())) {
+            throw inUse(disk);
+        }
+        return () -> unlock(disk);
+    }
+
+    private synchronized void unlock(StoredDisk disk) {
+        open.remove(disk.folder());
+        changed.run();
+    }
+
+    private static IOException inUse(StoredDisk disk) {
+        return new IOException("disk %s is in use by a VM or an export".formatted(disk.id()));
     }
 }

@@ -4,11 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,33 +14,35 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.images.Unpacked;
-import network.mycelium.containers.images.model.ImageFault;
-import network.mycelium.containers.images.model.Platform;
-import network.mycelium.containers.images.model.Reference;
-import network.mycelium.containers.machines.disk.Disk;
+import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.qemu.Devices;
 import network.mycelium.containers.machines.qemu.Host;
 import network.mycelium.containers.machines.qemu.Machine;
 import network.mycelium.containers.machines.qemu.Machines;
 import network.mycelium.containers.machines.qemu.Snapshot;
-import network.mycelium.containers.machines.qemu.image.MachineImages;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.spec.Boot;
+import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.provider.ContainerId;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
+import network.mycelium.containers.provider.machine.NodeDevices.Attachment;
+import network.mycelium.containers.provider.machine.StoredDisk.Lineage;
+import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.identity.SealedStatements;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.Replication;
 import network.mycelium.ram.Standby;
-import network.mycelium.spores.service.Registration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
@@ -56,53 +54,70 @@ public final class MachineEngine implements Host {
 
     /// A machine that is about to run here.
     ///
-    /// @param uid of its deployment
-    /// @param address where it is reached, on whatever node it runs
-    /// @param hostName that it is told
-    /// @param diskBytes 0: as many as in its image
     /// @param token when it begins to run, greater than that of whoever ran it before
     /// @param shape what its container is beside that
-    public record Wanted(
-            String uid,
-            InetAddress address,
-            String hostName,
-            long diskBytes,
-            LongSupplier token,
-            Consumer<Builder> shape) {}
+    public record Wanted(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
+        Claim claim() {
+            return new Claim(
+                    deployment.instance(),
+                    name(deployment),
+                    deployment.image(),
+                    deployment.machine().orElseThrow().assigned().diskOrder());
+        }
+
+        long diskBytes() {
+            return (long) deployment.machine().orElseThrow().diskGiB() << 30;
+        }
+    }
+
+    private record Launch(Wanted how, Attachment attachment) {}
 
     private final Engine engine;
     private final MachineNetwork network;
-    private final MachineDisks disks;
+    private final NodeDisks disks;
     private final MachineSnapshots snapshots;
-    private final Map<String, Wanted> wanted = new ConcurrentHashMap<>();
+    private final MachineSpecs specs;
+    private final Map<String, Launch> launches = new ConcurrentHashMap<>();
     private final Map<String, Unpacked> images = new ConcurrentHashMap<>();
     private final Map<String, Restoration> restorations = new ConcurrentHashMap<>();
 
     // Without it pages that a machine changed are found by comparison.
-    @org.osgi.service.component.annotations.Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC)
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Replication replication;
 
     /// Guarded by this: null before the first one is wanted.
     private Machines machines;
 
-    /// Guarded by this: those that ran before this process began, until somebody takes them over.
-    private final Map<String, Machine> found = new HashMap<>();
-
     @Activate
     public MachineEngine(
-            @org.osgi.service.component.annotations.Reference Engine engine,
-            @org.osgi.service.component.annotations.Reference MachineNetwork network) {
+            @Reference Engine engine,
+            @Reference MachineNetwork network,
+            @Reference NodeDisks disks,
+            @Reference SealedStatements sealed) {
         this.engine = engine;
         this.network = network;
-        this.disks = new MachineDisks(engine.home().resolve("machines"), Instant.now());
-        this.snapshots = new MachineSnapshots(engine.home().resolve("machines"), engine::snapshots);
+        this.disks = disks;
+        this.snapshots = disks.snapshots();
+        this.specs = new MachineSpecs(sealed);
     }
 
     /// What the machine of a deployment is called on all nodes. All revisions have the same, and so the same disk.
     public static String name(Deployment deployment) {
-        return ContainerId.of(deployment.name(), deployment.key());
+        return name(deployment.instance());
+    }
+
+    static String name(String instance) {
+        String[] parts = instance.split("\\.", 2);
+        return ContainerId.of(parts[0], parts.length == 2 ? instance : instance + "." + Deployment.DEFAULT_NAMESPACE);
+    }
+
+    /// The key of a deployment's directive, and of its disk's binding.
+    public static String key(String instance) {
+        return Directed.COMPONENT + "/" + instance;
+    }
+
+    public MachineSpec spec(Deployment deployment) throws IOException {
+        return specs.of(deployment);
     }
 
     /// @throws UnfitException if no virtual machine runs on this node
@@ -131,34 +146,59 @@ public final class MachineEngine implements Host {
     /// All machines have ended, or run on for the next process.
     @Deactivate
     public synchronized void deactivate() throws IOException {
-        if (machines != null && wanted.isEmpty()) {
+        if (machines != null && launches.isEmpty() && !engine.leavesContainers()) {
             Folders.remove(sockets());
         }
     }
 
-    /// Starts it; its disk is as a former machine of that name and image has left it on this node, unless it is to be
-    /// [restored][#restore].
+    /// Starts it from its current disk, unless it is to be [restored][#restore].
     ///
     /// @throws UnfitException if another node should run it
     /// @throws IOException in one line for people
     public Machine start(MachineSpec spec, Wanted how) throws IOException, UnfitException, InterruptedException {
-        wanted.put(spec.name(), how);
+        Machines qemu = machines();
+        // First, so that nothing is restored on a node that no longer has the current disk.
+        boolean isOrdered = disks.ownership().choose(how.claim()).isOrdered();
         Restoration next = restorations.get(spec.name());
         if (next != null && next.begin()) {
-            Optional<Machine> restored = restored(spec, next);
-            if (restored.isPresent()) {
-                return restored.get();
+            if (isOrdered) {
+                finish(spec, next);
+            } else {
+                Optional<Machine> restored = restored(spec, how, next);
+                if (restored.isPresent()) {
+                    return restored.get();
+                }
             }
-            wanted.put(spec.name(), how);
         }
-        return machines().start(spec);
+        return launch(how, disks.ownership().select(how.claim()), () -> qemu.start(spec));
     }
 
-    private Optional<Machine> restored(MachineSpec spec, Restoration next) throws InterruptedException {
+    private interface Launcher<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T launch(Wanted how, StoredDisk disk, Launcher<T> launcher) throws IOException {
+        return launch(how, new Attachment(how.claim(), disk, how.diskBytes(), false, how.token()), launcher);
+    }
+
+    private <T> T launch(Wanted how, Attachment attachment, Launcher<T> launcher) throws IOException {
+        String name = attachment.claim().machine();
+        launches.put(name, new Launch(how, attachment));
+        try {
+            return launcher.run();
+        } catch (IOException | RuntimeException e) {
+            forget(name);
+            disks.store().abandon(attachment.disk());
+            throw e;
+        }
+    }
+
+    private Optional<Machine> restored(MachineSpec spec, Wanted how, Restoration next) throws InterruptedException {
         try {
             next.check();
-            check(spec, next.snapshot());
-            Machine machine = machines().restore(next.snapshot());
+            MachineSnapshots.checkFits(next.snapshot(), spec);
+            Machines qemu = machines();
+            Machine machine = launch(how, next.disk(), () -> qemu.restore(next.snapshot()));
             finish(spec, next);
             next.done().complete(null);
             return Optional.of(machine);
@@ -172,11 +212,11 @@ public final class MachineEngine implements Host {
 
     private void finish(MachineSpec spec, Restoration next) {
         restorations.remove(spec.name(), next);
-        next.told().ifPresent(Registration::close);
         try {
+            disks.store().abandon(next.disk());
             Folders.remove(suspended(spec));
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "The memory of {0} is left on the disk: {1}", spec.name(), e.getMessage());
+            LOG.log(Level.WARNING, "Temporary files of {0} were not removed: {1}", spec.name(), e.getMessage());
         }
     }
 
@@ -213,48 +253,36 @@ public final class MachineEngine implements Host {
     public CompletableFuture<Void> restore(MachineSpec spec, String name)
             throws IOException, UnfitException, InterruptedException {
         Snapshot snapshot = snapshots.of(spec.name(), name);
-        check(spec, snapshot);
+        MachineSnapshots.checkFits(snapshot, spec);
+        machines().check(snapshot);
         snapshots.needRoom(snapshot.bytes());
-        Path disk = disks.restored(spec.name(), spec.image(), snapshot.disk());
-        var next = new Restoration(snapshot, disk, Optional.empty());
+        StoredDisk disk = disks.store().restore(spec.name(), spec.image(), snapshot.disk());
+        var next = new Restoration(snapshot, disk);
         if (restorations.putIfAbsent(spec.name(), next) != null) {
-            Folders.remove(disk);
+            disks.store().abandon(disk);
             throw new IOException("it is being restored already");
         }
         return next.done();
-    }
-
-    private void check(MachineSpec spec, Snapshot snapshot) throws IOException, UnfitException, InterruptedException {
-        MachineSpec then = snapshot.spec();
-        if (!then.equals(spec)) {
-            throw new IOException(
-                    !then.image().equals(spec.image())
-                            ? "the snapshot is of another image, %s: deploy that first".formatted(then.image())
-                            : "the snapshot is of a machine with %d MiB, %d processors, or other keys or user data: deploy it so first"
-                                    .formatted(then.memoryBytes() >> 20, then.processors()));
-        }
-        machines().check(snapshot);
     }
 
     /// Ends a machine in the middle of what it does. Its next start on this node goes on from there, if that comes
     /// soon. It still has to be removed.
     public void suspend(Machine machine) throws IOException {
         MachineSpec spec = machine.spec();
-        Path disk = disks.folder(spec.name(), spec.image());
+        StoredDisk disk = primary(spec.name());
         Path folder = suspended(spec);
         Folders.remove(folder);
-        Wanted how = wanted(spec);
-        Registration told =
-                network.expect(how.address(), how.uid(), disks.latest(spec.name(), spec.image(), how.uid()));
-        boolean done = false;
-        try {
-            restorations.put(spec.name(), new Restoration(machine.suspend(folder), disk, Optional.of(told)));
-            done = true;
-        } finally {
-            if (!done) {
-                told.close();
-            }
-        }
+        restorations.put(spec.name(), new Restoration(machine.suspend(folder), disk));
+    }
+
+    private StoredDisk primary(String machine) throws IOException {
+        return disks.store().primary(machine).orElseThrow(() -> new IOException(machine + " has no disk here"));
+    }
+
+    /// Lets a VM run on without its disk and network, until the next version of this bundle adopts it.
+    public void detach(Machine machine) throws IOException {
+        engine.leaveContainers();
+        machine.leave();
     }
 
     /// Whether its next start is to go on from a snapshot.
@@ -263,11 +291,10 @@ public final class MachineEngine implements Host {
     }
 
     /// Its next start is as any other, if it was not restored until now.
-    public void forgetRestoration(MachineSpec spec) throws IOException {
+    public void forgetRestoration(MachineSpec spec) {
         Restoration left = restorations.get(spec.name());
         if (left != null && left.begin()) {
-            restorations.remove(spec.name());
-            Folders.remove(left.disk());
+            finish(spec, left);
         }
     }
 
@@ -279,27 +306,30 @@ public final class MachineEngine implements Host {
         boot(spec);
     }
 
-    MachineDisks disks() {
+    NodeDisks disks() {
         return disks;
     }
 
-    /// The copy here is whole, and as the disk of the node that has the machine now.
-    void copied(MachineSpec spec, Wanted how) throws IOException {
-        disks.copied(spec.name(), spec.image(), how.uid(), network.latest(how.address(), how.uid()));
-    }
-
-    /// What decides whose turn it is to start it.
-    StartTurn.Known known(MachineSpec spec, Wanted how) {
-        return new KnownMachine(disks, network, spec, how);
+    /// Whether another node runs the VM now.
+    boolean runsElsewhere(Deployment deployment) {
+        return network.runsElsewhere(InetAddress.ofLiteral(deployment.address()));
     }
 
     /// The same machine as another node has, which waits for its state.
     Standby standby(MachineSpec spec, byte[] description, Wanted how) throws IOException {
+        Map<?, ?> origin = Description.disk(description);
+        Lineage source = Lineage.of(origin);
+        if (!origin.isEmpty() && !source.order().equals(how.claim().order())) {
+            throw new IOException(spec.name() + " is being changed");
+        }
         // Its disk becomes another one.
         Optional.ofNullable(restorations.get(spec.name())).ifPresent(next -> finish(spec, next));
-        wanted.put(spec.name(), how);
         try {
-            return machines().standby(spec.name(), description);
+            Machines qemu = machines();
+            long bytes = origin.get(NodeDevices.BYTES) instanceof Long size ? size : how.diskBytes();
+            StoredDisk copy = disks.ownership().beginCopy(how.claim(), source);
+            var attachment = new Attachment(how.claim(), copy, bytes, true, how.token());
+            return launch(how, attachment, () -> qemu.standby(spec.name(), description));
         } catch (UnfitException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -309,14 +339,10 @@ public final class MachineEngine implements Host {
     }
 
     /// Takes over one that ran before this process began; it notices nothing but a pause of its disk.
-    public synchronized Machine adopt(String name, Wanted how)
-            throws IOException, UnfitException, InterruptedException {
-        wanted.put(name, how);
-        if (!found.containsKey(name)) {
-            machines().adopt().forEach(machine -> found.put(machine.name(), machine));
-        }
-        return Optional.ofNullable(found.remove(name))
-                .orElseThrow(() -> new IOException(name + " does not answer any more"));
+    public Machine adopt(String name, Wanted how) throws IOException, UnfitException, InterruptedException {
+        Machines qemu = machines();
+        disks.ownership().await(how.claim());
+        return launch(how, primary(name), () -> qemu.adopt(name));
     }
 
     /// The network wants these and no others, wherever they run.
@@ -326,58 +352,32 @@ public final class MachineEngine implements Host {
     public void look(Map<String, InetAddress> addresses) throws IOException {
         for (Restoration left : restorations.values()) {
             MachineSpec spec = left.snapshot().spec();
-            if ((!addresses.containsKey(spec.name()) || left.keepsOthersInVain()) && left.begin()) {
+            if ((!addresses.containsKey(spec.name()) || left.isTooLate()) && left.begin()) {
                 finish(spec, left);
             }
         }
-        disks.sweep(addresses.keySet(), Instant.now());
         network.look(Set.copyOf(addresses.values()));
-    }
-
-    private Wanted wanted(MachineSpec spec) throws IOException {
-        return Optional.ofNullable(wanted.get(spec.name()))
-                .orElseThrow(() -> new IOException("Nobody wants the machine %s here".formatted(spec.name())));
     }
 
     @Override
     public Boot boot(MachineSpec spec) throws IOException {
-        try {
-            Unpacked image =
-                    engine.images().unpack(engine.images().find(Reference.parse(spec.image()), Platform.here()));
-            Optional.ofNullable(images.put(spec.name(), image)).ifPresent(Unpacked::close);
-            List<Path> layers = image.layers();
-            return new MachineImages(engine.home().resolve("machine-images"), engine.settings(), Disk.LARGEST)
-                    .boot(layers);
-        } catch (ImageFault e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        Unpacked image = disks.unpack(spec.image());
+        Optional.ofNullable(images.put(spec.name(), image)).ifPresent(Unpacked::close);
+        return disks.boot(image);
     }
 
     @Override
     public Devices devices(MachineSpec spec, Boot boot, Sockets sockets) throws IOException {
-        Wanted how = wanted(spec);
-        Restoration next = restorations.get(spec.name());
-        Path folder = next == null ? disks.folder(spec.name(), spec.image()) : next.disk();
-        if (next == null) {
-            MachineDisks.prepare(folder, Files.exists(sockets.waiting()));
-        }
-        NodeDevices.Cable cable = () -> {
-            // Others are told the same that stands on the disk.
-            long token = how.token().getAsLong();
-            MachineDisks.own(folder, token);
-            return network.connect(
-                    sockets.network(), network.lease(spec.mac(), how.address(), how.hostName()), token, how.uid());
-        };
-        boolean done = false;
-        try {
-            Devices devices = NodeDevices.open(sockets, boot, folder, how.diskBytes(), cable, () -> forget(spec));
-            done = true;
-            return devices;
-        } finally {
-            if (!done) {
-                forget(spec);
-            }
-        }
+        Launch launch = Optional.ofNullable(launches.get(spec.name()))
+                .orElseThrow(() -> new IOException("The VM %s is not placed on this node".formatted(spec.name())));
+        Deployment deployment = launch.how().deployment();
+        Lease lease = network.lease(spec.mac(), InetAddress.ofLiteral(deployment.address()), deployment.name());
+        return disks.attach(
+                sockets,
+                boot,
+                launch.attachment(),
+                token -> network.connect(sockets.network(), lease, token, deployment.uid()),
+                () -> forget(spec.name()));
     }
 
     @Override
@@ -386,14 +386,14 @@ public final class MachineEngine implements Host {
     }
 
     /// Lets go of what a machine had here or was to have.
-    void forget(MachineSpec spec) {
-        wanted.remove(spec.name());
-        Optional.ofNullable(images.remove(spec.name())).ifPresent(Unpacked::close);
+    void forget(String machine) {
+        launches.remove(machine);
+        Optional.ofNullable(images.remove(machine)).ifPresent(Unpacked::close);
     }
 
     @Override
     public void shape(MachineSpec spec, Builder container) {
         // Its devices were made just before.
-        wanted.get(spec.name()).shape().accept(container);
+        launches.get(spec.name()).how().shape().accept(container);
     }
 }

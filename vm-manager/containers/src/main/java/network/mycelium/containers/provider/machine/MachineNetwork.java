@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import network.mycelium.containers.machines.link.GuestLink;
 import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
@@ -26,6 +25,7 @@ import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.serve.StableDirectory;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.service.Directory;
@@ -49,8 +49,6 @@ public final class MachineNetwork {
     private static final String ADDRESS = "address";
     private static final String TOKEN = "token";
     private static final String UID = "uid";
-    /// Of who does not run a machine: the token of the latest one that it knows of.
-    private static final String LATEST = "latest";
     private static final int MTU = 1500;
 
     private record Open(InetAddress own, Overlay overlay, MachineRoutes routes, Registration told) {}
@@ -69,7 +67,7 @@ public final class MachineNetwork {
     private volatile Map<InetAddress, Way> ways = Map.of();
 
     @Activate
-    public MachineNetwork(@Reference Engine engine, @Reference Host host, @Reference Directory directory) {
+    public MachineNetwork(@Reference Engine engine, @Reference Host host, @Reference StableDirectory directory) {
         this.engine = engine;
         this.host = host;
         this.directory = directory;
@@ -109,45 +107,9 @@ public final class MachineNetwork {
         }
     }
 
-    /// Tells all nodes that a machine which ended here goes on here, until that is closed.
-    ///
-    /// @param uid of its deployment
-    /// @param latest token of the latest one of which this node knows
-    Registration expect(InetAddress machine, String uid, long latest) {
-        return directory.register(
-                new Service(service(machine), Overlay.PROTOCOL, Map.of(UID, uid, LATEST, Long.toString(latest))));
-    }
-
     /// Whether another node runs this machine now.
     boolean runsElsewhere(InetAddress machine) {
         return others(service(machine)).stream().anyMatch(there -> number(there, TOKEN) > 0);
-    }
-
-    /// Whether another node has this machine, or had it when it was last heard.
-    ///
-    /// @param own token by which this node may run it: what others had before is of no concern; 0 if it has none
-    boolean isOthers(InetAddress machine, String uid, long own) {
-        return !others(service(machine)).isEmpty()
-                || directory.lost(service(machine)).stream()
-                        .anyMatch(there -> isOf(uid, there) && latest(there) >= own);
-    }
-
-    /// One of that name before it is of no concern.
-    private static boolean isOf(String uid, Instance machine) {
-        return uid.equals(machine.service().attributes().get(UID));
-    }
-
-    /// The token of the latest one of these machines of which other nodes tell, or told when they were last heard.
-    long latest(InetAddress machine, String uid) {
-        return Stream.concat(others(service(machine)).stream(), directory.lost(service(machine)).stream())
-                .filter(there -> isOf(uid, there))
-                .mapToLong(MachineNetwork::latest)
-                .max()
-                .orElse(0);
-    }
-
-    private static long latest(Instance there) {
-        return Math.max(number(there, TOKEN), number(there, LATEST));
     }
 
     /// What is told by who runs the machine with that address.

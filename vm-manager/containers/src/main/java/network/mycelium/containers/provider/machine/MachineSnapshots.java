@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import network.mycelium.containers.machines.qemu.Snapshot;
+import network.mycelium.containers.machines.qemu.seed.CloudInit;
+import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
 
@@ -46,6 +48,29 @@ public final class MachineSnapshots {
                             .formatted(name));
         }
         return name;
+    }
+
+    /// @throws IOException if the snapshot is of a VM with other hardware or another image
+    static void checkFits(Snapshot snapshot, MachineSpec spec) throws IOException {
+        MachineSpec then = snapshot.spec();
+        if (!then.image().equals(spec.image())) {
+            throw new IOException("the snapshot is of another image, %s: deploy that first".formatted(then.image()));
+        }
+        if (then.memoryBytes() != spec.memoryBytes()
+                || then.processors() != spec.processors()
+                || !then.arguments().equals(spec.arguments())
+                || !then.cloudInit()
+                        .map(MachineSnapshots::content)
+                        .equals(spec.cloudInit().map(MachineSnapshots::content))) {
+            throw new IOException(
+                    "the snapshot is of a machine with %d MiB, %d processors, or other keys or user data: deploy it so first"
+                            .formatted(then.memoryBytes() >> 20, then.processors()));
+        }
+    }
+
+    /// Without the instance ID, which is new even if earlier keys and user data are deployed again.
+    private static CloudInit content(CloudInit init) {
+        return new CloudInit(init.keys(), init.userData());
     }
 
     private Path folder(String machine) {

@@ -1,66 +1,86 @@
 package network.mycelium.containers.provider.machine;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.LongSupplier;
 import network.mycelium.containers.machines.disk.Disk;
 import network.mycelium.containers.machines.disk.DiskCopy;
 import network.mycelium.containers.machines.disk.DiskServer;
 import network.mycelium.containers.machines.qemu.Devices;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
+import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
 import network.mycelium.containers.provider.machine.MachineNetwork.Plug;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.GuestOutput;
 
-/// The disk and the network cable of one machine. What it wrote stays: [MachineDisks] forgets it in time.
+/// The disk and the network link of one VM.
 final class NodeDevices implements Devices {
+    /// The field of [#origin] with the disk's size.
+    static final String BYTES = "bytes";
+
     private static final long SECTOR = 4096;
 
-    /// Connects the machine to its network. From then on it goes on with the disk here.
+    /// Connects the VM to its network.
     interface Cable {
-        Plug connect() throws IOException;
+        Plug connect(long token) throws IOException;
     }
 
-    private final Path folder;
+    /// How a VM uses a disk.
+    ///
+    /// @param bytes its size at least
+    /// @param isStandby whether it receives the disk from another node
+    /// @param token gives the fencing token when the VM begins to run
+    record Attachment(Claim claim, StoredDisk disk, long bytes, boolean isStandby, LongSupplier token) {}
+
+    private final DiskOwnership ownership;
+    private final Attachment attachment;
     private final Disk disk;
     private final DiskServer server;
     private final Cable cable;
-    private final AutoCloseable image;
+    private final Closeable released;
+    private volatile StoredDisk stored;
     /// Guarded by this; null until the machine runs here, for until then its address may be elsewhere.
     private Plug plug;
 
-    private NodeDevices(Path folder, Disk disk, DiskServer server, Cable cable, AutoCloseable image) {
-        this.folder = folder;
-        this.disk = disk;
-        this.server = server;
-        this.cable = cable;
-        this.image = image;
-    }
-
-    /// @param folder where what it writes stands
-    /// @param bytes of the disk; 0: as many as its image has
-    /// @param image is closed with these
-    static NodeDevices open(Sockets sockets, Boot boot, Path folder, long bytes, Cable cable, AutoCloseable image)
+    /// @param released is closed after these
+    NodeDevices(
+            Sockets sockets, Boot boot, DiskOwnership ownership, Attachment attachment, Cable cable, Closeable released)
             throws IOException {
-        long size = Math.max(bytes, (Files.size(boot.disk()) + SECTOR - 1) / SECTOR * SECTOR);
-        Disk disk = Disk.open(boot.disk(), folder, size);
-        boolean done = false;
+        this.ownership = ownership;
+        this.attachment = attachment;
+        this.cable = cable;
+        this.released = released;
+        this.stored = attachment.disk();
+        long least = Math.max(attachment.bytes(), Disk.size(stored.folder()).capacity());
+        long image = (Files.size(boot.disk()) + SECTOR - 1) / SECTOR * SECTOR;
+        this.disk = Disk.open(boot.disk(), stored.folder(), Math.max(least, image));
         try {
-            DiskServer server = DiskServer.start(sockets.disk(), disk);
-            done = true;
-            return new NodeDevices(folder, disk, server, cable, image);
-        } finally {
-            if (!done) {
-                disk.close();
-            }
+            this.server = DiskServer.start(sockets.disk(), disk);
+        } catch (IOException | RuntimeException e) {
+            disk.close();
+            throw e;
         }
     }
 
     @Override
-    public GuestDisk disk() {
+    public Disk disk() {
         return disk;
+    }
+
+    StoredDisk stored() {
+        return stored;
+    }
+
+    @Override
+    public Map<String, Object> origin() {
+        Map<String, Object> origin = stored.lineage().fields();
+        origin.put(BYTES, disk.bytes());
+        return origin;
     }
 
     @Override
@@ -84,6 +104,17 @@ final class NodeDevices implements Devices {
     @Override
     public void flush() throws IOException {
         disk.flush();
+    }
+
+    /// Flushes what a standby has received, so that a failover has little left to flush.
+    ///
+    /// @param isComplete whether it had the whole disk before this call
+    void flushCopy(boolean isComplete) throws IOException {
+        if (isComplete) {
+            ownership.completeCopy(attachment.disk(), disk::flush);
+        } else {
+            disk.flush();
+        }
     }
 
     @Override
@@ -110,27 +141,28 @@ final class NodeDevices implements Devices {
     @Override
     public synchronized void runs() throws IOException {
         if (plug == null) {
-            plug = cable.connect();
+            long token = attachment.token().getAsLong();
+            stored = attachment.isStandby()
+                    ? ownership.takeOver(attachment.claim(), stored, disk::flush, token)
+                    : ownership.start(attachment.claim(), stored, disk::flush);
+            plug = cable.connect(token);
         }
         plug.tell();
     }
 
     @Override
     public synchronized void close() throws IOException {
-        try (disk;
-                server;
-                Plug open = plug) {
-            image.close();
-        } catch (IOException | RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IOException(e.getMessage(), e);
+        try (released;
+                disk;
+                server) {
+            if (plug != null) {
+                plug.close();
+            }
         }
     }
 
     @Override
     public void remove() throws IOException {
-        // The next machine of the deployment on this node goes on with its disk.
-        MachineDisks.leave(folder);
+        ownership.disks().abandon(stored);
     }
 }

@@ -1,10 +1,15 @@
 package network.mycelium.containers.provider.machine;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.StateBinding;
 import network.mycelium.libp2p.PeerId;
 
 /// Where the network has the two nodes of a machine, as this one sees it. Safe from any thread.
@@ -24,7 +29,7 @@ final class PairPlaces {
         NONE,
         /// It goes on where its copy is.
         HAND_OVER,
-        /// Another node gets the copy.
+        /// Another node gets the copy, or none does.
         COPY_ELSEWHERE
     }
 
@@ -43,6 +48,7 @@ final class PairPlaces {
     }
 
     private final Director director;
+    private final InstanceStates states;
     private final PeerId self;
     private final String key;
     private final LongSupplier nanos;
@@ -51,10 +57,11 @@ final class PairPlaces {
 
     /// @param instance of the component `containers`
     /// @param nanos a clock, as [System#nanoTime]
-    PairPlaces(Director director, PeerId self, String instance, LongSupplier nanos) {
+    PairPlaces(Director director, InstanceStates states, PeerId self, String instance, LongSupplier nanos) {
         this.director = director;
+        this.states = states;
         this.self = self;
-        this.key = "containers/" + instance;
+        this.key = MachineEngine.key(instance);
         this.nanos = nanos;
     }
 
@@ -66,9 +73,44 @@ final class PairPlaces {
                 .toList();
     }
 
+    private Optional<StateBinding> binding() {
+        return states.bindings(key).stream().findFirst();
+    }
+
+    /// The node that the VM is being migrated to.
+    Optional<PeerId> target() {
+        return binding()
+                .filter(StateBinding::isMoving)
+                .map(StateBinding::target)
+                .map(PeerId::parse);
+    }
+
+    /// The nodes that may take over, as the director records them.
+    List<String> standbys() {
+        return binding().map(StateBinding::standbys).orElse(List.of());
+    }
+
+    /// Records them, unless another node has taken over meanwhile.
+    void standbys(List<String> peers) throws IOException {
+        if (!standbys().equals(peers) && !isOwnedElsewhere()) {
+            states.standbys(key, peers);
+        }
+    }
+
+    /// Whether another node has the current disk.
+    boolean isOwnedElsewhere() {
+        return binding().filter(one -> !one.owner().equals(self.toString())).isPresent();
+    }
+
+    List<NodeReport> nodes() {
+        return director.nodes();
+    }
+
     /// The nodes that should have it beside this one, the best first.
     List<PeerId> others() {
-        return all().stream().filter(peer -> !peer.equals(self)).toList();
+        return target().map(List::of)
+                .orElseGet(
+                        () -> all().stream().filter(peer -> !peer.equals(self)).toList());
     }
 
     /// Whether two others run it and have its copy, so that this node is one too many.
@@ -85,7 +127,12 @@ final class PairPlaces {
     /// What to do for a machine that runs here.
     ///
     /// @param backup who has its copy
-    synchronized Move move(PeerId backup) {
+    /// @param isReplicated whether it has a standby also while it is not migrated
+    synchronized Move move(PeerId backup, boolean isReplicated) {
+        Optional<PeerId> target = target();
+        if (target.isPresent() || !isReplicated) {
+            return target.filter(backup::equals).isPresent() ? Move.HAND_OVER : Move.COPY_ELSEWHERE;
+        }
         List<PeerId> all = all();
         Move now = all.contains(backup)
                 ? all.contains(self) ? Move.NONE : Move.HAND_OVER

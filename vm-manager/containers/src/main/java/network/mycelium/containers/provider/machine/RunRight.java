@@ -14,6 +14,8 @@ final class RunRight {
     /// node itself may be about to have it.
     private static final int REFUSALS = 3;
 
+    private static final Duration RETRY = Duration.ofMillis(500);
+
     private final Fencing fencing;
     private final String ofDeployment;
     private final String ofCopies;
@@ -101,6 +103,24 @@ final class RunRight {
                 copies = null;
             }
         }
+    }
+
+    /// Waits for the fence of the deployment. One that an earlier process held is free when its term ends.
+    void await(Duration timeout) throws IOException, InterruptedException {
+        long until = System.nanoTime() + timeout.toNanos();
+        String why = "another node has its fencing lease";
+        while (System.nanoTime() - until < 0) {
+            try {
+                settle();
+            } catch (IOException e) {
+                why = e.getMessage();
+            }
+            if (isSettled()) {
+                return;
+            }
+            Thread.sleep(RETRY);
+        }
+        throw new IOException(why);
     }
 
     private Optional<Fence> acquire(String name) throws IOException {

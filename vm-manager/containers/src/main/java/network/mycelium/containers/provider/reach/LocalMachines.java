@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.reach;
 
+import java.io.OutputStream;
 import java.util.List;
 import network.mycelium.containers.runtime.RuntimeFault;
 
@@ -12,4 +13,9 @@ public interface LocalMachines {
     /// @return the answer, in JSON
     /// @throws RuntimeFault with what was wrong, for people
     String run(String deployment, List<String> order) throws RuntimeFault, InterruptedException;
+
+    /// Sends a disk of this node, in the format of `DiskExport`.
+    default void export(String deployment, String disk, OutputStream out) throws RuntimeFault {
+        throw new RuntimeFault("This node exports no disks");
+    }
 }

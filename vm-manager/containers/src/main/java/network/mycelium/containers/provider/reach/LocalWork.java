@@ -42,6 +42,10 @@ final class LocalWork {
         if (request.follow() && !request.attach()) {
             return follow(containers, request, caller.out());
         }
+        if (request.machine().size() == 2 && request.machine().getFirst().equals("export")) {
+            machines.export(request.container(), request.machine().getLast(), caller.out());
+            return 0;
+        }
         if (!request.machine().isEmpty()) {
             caller.out()
                     .write(machines.run(request.container(), request.machine()).getBytes(StandardCharsets.UTF_8));

@@ -24,6 +24,7 @@ import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.machine.MachineEngine;
 import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.serve.StableDirectory;
 import network.mycelium.containers.provider.ssh.LocalContainers;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.Volumes;
@@ -31,7 +32,6 @@ import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.node.resources.Resources;
-import network.mycelium.spores.service.Directory;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -74,7 +74,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
             @Reference Fencing fencing,
             @Reference MachineEngine machines,
             @Reference Endophytes endophytes,
-            @Reference Directory directory,
+            @Reference StableDirectory directory,
             @Reference Director director) {
         this.engine = engine;
         this.endophytes = endophytes;
@@ -254,7 +254,12 @@ public final class Deployments implements InstanceHealth, LocalContainers {
         for (Thread end : ends) {
             end.join(Duration.ofNanos(Math.max(1, until - System.nanoTime())));
         }
-        all.values().stream().flatMap(here -> here.running().stream()).forEach(Running::kill);
+        all.values().stream()
+                .flatMap(here -> here.running().stream())
+                // A VM that outlives a reload may still be flushing its disk.
+                .filter(each ->
+                        !endophytes.isReloading() || each.deployment().machine().isEmpty())
+                .forEach(Running::kill);
         for (Thread end : ends) {
             end.join();
         }

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.run;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -8,15 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.fence.Fence;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.machines.qemu.Machine;
-import network.mycelium.containers.machines.qemu.seed.CloudInit;
-import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.machine.Endophyte;
 import network.mycelium.containers.provider.machine.Endophytes;
@@ -36,7 +34,7 @@ record MachineMaker(
 
     Running start(Deployment deployment, String document, Maker.Patience patience) throws Exception {
         // One that has just gone on here is taken over before it loses its copy.
-        if (deployment.hasCopy() || endophytes.has(deployment.instance())) {
+        if (deployment.hasOwnFence() || endophytes.has(deployment.instance())) {
             return share(deployment, document, patience);
         }
         var ends = new Ends();
@@ -45,7 +43,7 @@ record MachineMaker(
             claims.reserve(deployment, ends);
             Wanted wanted = wanted(deployment, document);
             endophytes.uncopied(deployment.instance());
-            Machine machine = patience.during(() -> engine.start(spec(deployment), wanted));
+            Machine machine = patience.during(() -> engine.start(engine.spec(deployment), wanted));
             done = true;
             return running(machine, deployment, ends, () -> {});
         } finally {
@@ -55,13 +53,19 @@ record MachineMaker(
         }
     }
 
-    /// One of two nodes runs it. The network has kept room for it on both.
+    /// Runs it, or stands by. The director has reserved its memory in both cases.
     private Running share(Deployment deployment, String document, Maker.Patience patience) throws Exception {
         Endophyte here = endophytes.of(deployment);
-        Wanted wanted =
-                wanted(deployment, here::token, container -> shape(container, deployment, document, here.fence()));
-        Machine machine = patience.during(() -> here.run(spec(deployment), wanted))
-                .orElseThrow(() -> new StandsByException(here.standsBy()));
+        Optional<Machine> started =
+                patience.during(() -> here.run(engine.spec(deployment), wanted(here, deployment, document)));
+        if (started.isEmpty()) {
+            Health health = here.standsBy(document);
+            throw new StandsByException(health.state(), health.problem());
+        }
+        return shared(here, started.get(), deployment, document);
+    }
+
+    private Running shared(Endophyte here, Machine machine, Deployment deployment, String document) {
         var ends = new Ends();
         ends.add(here::ended);
         reserve(deployment, ends);
@@ -87,6 +91,12 @@ record MachineMaker(
             if (deployment.hasCopy()) {
                 throw new IOException("its copy goes on while this node's process is gone");
             }
+            if (deployment.hasOwnFence()) {
+                Endophyte here = endophytes.of(deployment);
+                Machine machine = here.adopt(engine.spec(deployment), wanted(here, deployment, document));
+                done = true;
+                return shared(here, machine, deployment, document);
+            }
             Machine machine = engine.adopt(container.id(), wanted(deployment, document));
             reserve(deployment, ends);
             done = true;
@@ -100,29 +110,47 @@ record MachineMaker(
 
     /// @param handOver has it go on elsewhere, if it is to
     private Running running(Machine machine, Deployment deployment, Ends ends, AutoCloseable handOver) {
-        ends.add(machine::remove);
-        Duration patience = Duration.ofSeconds(deployment.program().stopSeconds());
         ends.add(() -> {
-            if (!isSuspended(machine, deployment)) {
-                handOver.close();
-                // What is thrown away need not be put in order.
-                machine.stop(engine.isRestored(machine.name()) ? Duration.ZERO : patience);
+            if (isDetached(machine, deployment)) {
+                engine.detach(machine);
+                return;
+            }
+            try (Closeable _ = machine::remove) {
+                if (!isSuspended(machine, deployment)) {
+                    handOver.close();
+                    // What is thrown away need not be put in order.
+                    int seconds = engine.isRestored(machine.name())
+                            ? 0
+                            : deployment.program().stopSeconds();
+                    machine.stop(Duration.ofSeconds(seconds));
+                }
             }
         });
         return new Running(machine.container(), deployment, 1, address(deployment), ends);
     }
 
-    /// A machine that gets a copy, or has none any more, ends for that, and its next start goes on where it was.
-    /// Where the network places it does not count: that goes by late reports, and may change in between.
+    /// A VM outlives a reload of this bundle. One with a standby fails over instead.
+    private boolean isDetached(Machine machine, Deployment deployment) {
+        return endophytes.isReloading()
+                && deployment.hasOwnFence()
+                && !deployment.hasCopy()
+                && machine.container().state() == Container.State.RUNNING
+                && endophytes.copy(deployment.instance()).isEmpty()
+                && directed.apply(deployment.instance()).isPresent();
+    }
+
+    /// A change that the guest cannot see suspends the VM, and its next start resumes it. Placement does not count
+    /// here: it follows late reports, and may change in between.
     private boolean isSuspended(Machine machine, Deployment before) {
         Optional<Deployment> now = directed.apply(before.instance());
-        if (now.isEmpty()
-                || machine.container().state() != Container.State.RUNNING
-                || now.get().hasCopy() == before.hasCopy()
-                || !spec(now.get()).equals(machine.spec())) {
+        if (machine.container().state() != Container.State.RUNNING
+                || now.filter(after -> isInvisible(before, after)).isEmpty()) {
             return false;
         }
         try {
+            if (!engine.spec(now.get()).equals(machine.spec())) {
+                return false;
+            }
             engine.suspend(machine);
             return true;
         } catch (IOException e) {
@@ -131,36 +159,28 @@ record MachineMaker(
         }
     }
 
-    private static InetAddress address(Deployment deployment) {
-        return InetAddress.ofLiteral(deployment.address());
+    /// Whether the replication, fencing or sealing of a VM changes, and its disk does not.
+    private static boolean isInvisible(Deployment before, Deployment after) {
+        var old = before.machine().orElseThrow();
+        return after.machine()
+                .filter(now -> !now.equals(old)
+                        && now.diskGiB() == old.diskGiB()
+                        && now.assigned().diskOrder().equals(old.assigned().diskOrder()))
+                .isPresent();
     }
 
-    static MachineSpec spec(Deployment deployment) {
-        var machine = deployment.machine().orElseThrow();
-        boolean prepares = !machine.keys().isEmpty() || !machine.userData().isEmpty();
-        return new MachineSpec(
-                MachineEngine.name(deployment),
-                deployment.image(),
-                deployment.resources().memoryMiB() << 20,
-                (int) Math.max(1, Math.ceil(deployment.resources().processors())),
-                machine.arguments(),
-                prepares ? Optional.of(new CloudInit(machine.keys(), machine.userData())) : Optional.empty());
+    private static InetAddress address(Deployment deployment) {
+        return InetAddress.ofLiteral(deployment.address());
     }
 
     private Wanted wanted(Deployment deployment, String document) throws IOException {
         Path fence = claims.fenceFile(deployment).orElseThrow();
         long token = claims.fence(deployment).map(Fence::token).orElse(0L);
-        return wanted(deployment, () -> token, container -> shape(container, deployment, document, fence));
+        return new Wanted(deployment, () -> token, container -> shape(container, deployment, document, fence));
     }
 
-    private static Wanted wanted(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
-        return new Wanted(
-                deployment.uid(),
-                address(deployment),
-                deployment.name(),
-                (long) deployment.machine().orElseThrow().diskGiB() << 30,
-                token,
-                shape);
+    private static Wanted wanted(Endophyte here, Deployment deployment, String document) {
+        return new Wanted(deployment, here::token, container -> shape(container, deployment, document, here.fence()));
     }
 
     private static void shape(Builder container, Deployment deployment, String document, Path fence) {

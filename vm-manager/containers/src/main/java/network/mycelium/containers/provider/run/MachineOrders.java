@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.run;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,15 +14,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.component.Director;
 import network.mycelium.component.fence.Fencing;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.machines.qemu.Snapshot;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.machine.MachineEngine;
+import network.mycelium.containers.provider.machine.NodeDisks;
 import network.mycelium.containers.provider.reach.LocalMachines;
 import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.libp2p.Host;
 import network.mycelium.node.command.Json;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -38,6 +42,9 @@ public final class MachineOrders implements LocalMachines {
     private final MachineEngine engine;
     private final Endophytes endophytes;
     private final Fencing fencing;
+    private final NodeDisks disks;
+    private final String node;
+    private final InstanceStates states;
 
     @Activate
     public MachineOrders(
@@ -45,7 +52,13 @@ public final class MachineOrders implements LocalMachines {
             @Reference Deployments deployments,
             @Reference MachineEngine engine,
             @Reference Endophytes endophytes,
-            @Reference Fencing fencing) {
+            @Reference Fencing fencing,
+            @Reference Host host,
+            @Reference NodeDisks disks,
+            @Reference InstanceStates states) {
+        this.node = host.id().toString();
+        this.disks = disks;
+        this.states = states;
         this.director = director;
         this.deployments = deployments;
         this.engine = engine;
@@ -84,8 +97,34 @@ public final class MachineOrders implements LocalMachines {
                 endophytes.migrate(machine(instance).instance());
                 yield Map.of();
             }
+            case "move" -> {
+                move(machine(instance), name);
+                yield Map.of();
+            }
+            case "disk-image" -> Map.of("image", disks.image(instance, name));
+            case "delete-disk" -> {
+                disks.delete(instance, name);
+                yield Map.of();
+            }
             default -> throw new IOException("This node's version knows no `vm %s`".formatted(order.getFirst()));
         };
+    }
+
+    @Override
+    public void export(String deployment, String disk, OutputStream out) throws RuntimeFault {
+        try {
+            disks.export(deployment, disk, out);
+        } catch (IOException e) {
+            throw new RuntimeFault(e.getMessage(), e);
+        }
+    }
+
+    /// @param target a peer ID; empty cancels the migration
+    private void move(Deployment deployment, String target) throws IOException {
+        if (!target.isEmpty() && !endophytes.canMove(deployment.instance())) {
+            throw new IOException("it does not run on this node now");
+        }
+        states.move(MachineEngine.key(deployment.instance()), target);
     }
 
     private List<Deployment> machines() {
@@ -129,7 +168,7 @@ public final class MachineOrders implements LocalMachines {
 
     /// The machine starts anew, and goes on from there instead of from its disk.
     private void restore(Deployment deployment, String name) throws Exception {
-        MachineSpec spec = MachineMaker.spec(deployment);
+        MachineSpec spec = engine.spec(deployment);
         CompletableFuture<Void> restored = engine.restore(spec, name);
         try {
             if (!deployments.restart(deployment.instance(), false)) {
@@ -155,6 +194,13 @@ public final class MachineOrders implements LocalMachines {
                 "settled",
                 fencing.held(Fencing.COMPONENT + Directed.COMPONENT + "/" + deployment.instance())
                         .isPresent());
+        told.put("movable", endophytes.canMove(deployment.instance()));
+        states.bindings(MachineEngine.key(deployment.instance())).stream()
+                .findFirst()
+                .ifPresent(binding -> {
+                    told.put("owner", binding.owner().equals(node));
+                    told.put("target", binding.target());
+                });
         endophytes.copy(deployment.instance()).ifPresent(replica -> {
             told.put("state", replica.status().state());
             told.put("backup", replica.backup().toString());

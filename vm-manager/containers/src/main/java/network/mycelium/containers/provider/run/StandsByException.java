@@ -3,20 +3,14 @@ package network.mycelium.containers.provider.run;
 import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.InstanceHealth.State;
 
-/// Another node runs it, and this one is to go on with it when that dies.
+/// A VM does not run on this node now: the node is its standby, or waits for its disk.
 final class StandsByException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final State state;
 
-    /// @param state how this node does at that
-    StandsByException(State state) {
-        super(
-                switch (state) {
-                    case HEALTHY -> "";
-                    case UNFIT -> "two other nodes have it";
-                    default -> "it has no copy yet of what runs elsewhere, or waits for the node that has its disk";
-                });
+    StandsByException(State state, String problem) {
+        super(problem);
         this.state = state;
     }
 

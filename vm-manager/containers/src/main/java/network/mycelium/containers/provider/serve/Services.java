@@ -83,7 +83,7 @@ public final class Services {
             @Reference Engine engine,
             @Reference Deployments deployments,
             @Reference MachineEngine machines,
-            @Reference Directory directory,
+            @Reference StableDirectory directory,
             @Reference Director director,
             @Reference Presence presence,
             @Reference Statements statements,

@@ -10,9 +10,11 @@ import java.util.Optional;
 import network.mycelium.component.DesiredKind.Change;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.Sealed;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +35,13 @@ class DeploymentPartsTest {
                     "withdraw",
                     Fakes.doing(given -> directives.remove(given.getFirst()))));
     private final DeploymentParts parts = new DeploymentParts(
-            director, new Directing(ServiceAddresses.of("10.96.0.0/16"), director), DeploymentPartsTest::pinned);
+            new MachineChanges(
+                    director,
+                    new Directing(ServiceAddresses.of("10.96.0.0/16"), director),
+                    Fakes.of(
+                            InstanceStates.class, Map.of("copies", given -> List.of(), "bindings", given -> List.of())),
+                    new Sealed()),
+            DeploymentPartsTest::pinned);
 
     /// What the image says: its digest, and a port.
     private static Document pinned(Document document, Directing directing) {
@@ -52,6 +60,18 @@ class DeploymentPartsTest {
 
     private Deployment deployed() {
         return Directing.document(directives.getFirst()).deployment();
+    }
+
+    @Test
+    void the_same_user_data_changes_nothing_though_it_is_sealed() throws Exception {
+        Map<String, Object> fields = Map.of("image", "debian", "machine", Map.of("userData", "password: tulip"));
+        parts.change("web", fields).deed().run(false);
+        assertThat(directives.getFirst().settings().toString()).doesNotContain("tulip");
+
+        for (Map<String, Object> file : List.of(fields, parts.present().get("web"))) {
+            Change again = parts.change("web", file);
+            assertThat(again.after()).isEqualTo(again.before());
+        }
     }
 
     @Test

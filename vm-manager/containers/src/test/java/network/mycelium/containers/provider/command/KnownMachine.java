@@ -40,6 +40,7 @@ final class KnownMachine {
                 Map.of(
                         "directives", given -> directed,
                         "placement", given -> copied ? List.of("A", "B") : List.of("A"),
+                        "explain", given -> List.of(new Director.Candidate("C", "ash", true, "")),
                         "nodes",
                                 given -> List.of(
                                         node("A", "oak", "containers"),
@@ -56,7 +57,7 @@ final class KnownMachine {
                         EndpointPolicy.DEFAULT,
                         Access.ALL,
                         1,
-                        List.of(Replica.elsewhere("web-1", "A", 1), Replica.elsewhere("web-2", "B", 1)))),
+                        List.of(Replica.elsewhere("web-1", "A", 1)))),
                 director,
                 name -> Optional.empty());
     }

@@ -3,95 +3,66 @@ package network.mycelium.containers.provider.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Placement.Preference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// A machine goes on where its copy is, and the network has it there from then on.
 @Timeout(300)
 class MigrationTest {
-    private final List<Deployment> signed = new ArrayList<>();
-    private final List<String> moved = new ArrayList<>();
-    private String runsOn = "A";
-    private int asked;
-    private int refusals;
-    private Runnable meanwhile = () -> {};
-    private KnownMachine known;
+    private final List<String> moves = new ArrayList<>();
+    private MachineNetworkFake network;
+    private boolean runs = true;
+    private boolean isCancelled;
+    private String target = "";
 
-    private Migration migration(boolean copied) {
-        known = new KnownMachine(copied);
-        return new Migration(
-                known.director,
-                known.directing,
-                known.places,
-                this::answer,
-                directive -> signed.add(Directing.document(directive).deployment()),
-                null);
+    private Migration migration(boolean isReplicated) {
+        network = new MachineNetworkFake(isReplicated);
+        return new Migration(network.changes, network.known.places, this::answer, network::sign, null);
     }
 
-    /// Its copy is ready after a while, and its new node settled a moment after it went on there.
-    private Object answer(String node, String deployment, String... order) throws IOException {
-        asked++;
-        if (order[0].equals("migrate")) {
-            if (refusals > 0) {
-                refusals--;
-                throw new IOException("it has no copy that is ready to go on");
-            }
-            moved.add(node);
-            meanwhile.run();
-            runsOn = "B";
-            asked = 0;
+    /// The VM arrives after its node was asked once how far it is.
+    private Object answer(String node, String deployment, String... order) {
+        if (order[0].equals("move")) {
+            moves.add(node + " to " + order[1]);
+            target = isCancelled ? "" : order[1];
             return Map.of();
         }
-        return !node.equals(runsOn)
-                ? Map.of("runs", false)
-                : node.equals("A")
-                        ? Map.of(
-                                "runs",
-                                true,
-                                "settled",
-                                true,
-                                "state",
-                                asked < 4 ? "copies" : "protected",
-                                "backup",
-                                "B")
-                        : Map.of("runs", true, "settled", asked > 3);
+        boolean isOwner = node.equals(network.owner);
+        Map<String, Object> status = Map.of(
+                "runs", runs && isOwner, "settled", isOwner, "movable", true, "owner", isOwner, "target", target);
+        if (!target.isEmpty()) {
+            network.owner = target;
+            target = "";
+        }
+        return status;
     }
 
     @Test
-    void one_with_a_copy_goes_there_and_nothing_is_signed() throws Exception {
-        assertThat(migration(true).move("web", "")).isEqualTo("elm");
-        assertThat(moved).containsExactly("A");
-        assertThat(signed).isEmpty();
+    void a_replicated_vm_goes_to_its_standby_and_nothing_is_signed() throws Exception {
+        assertThat(migration(true).move("web", "")).isEqualTo("ash");
+        assertThat(moves).containsExactly("A to C");
+        assertThat(network.signed).isEmpty();
     }
 
     @Test
-    void one_without_gets_a_copy_for_that_time_and_stays_where_it_went() throws Exception {
-        assertThat(migration(false).move("web", "elm")).isEqualTo("elm");
-        assertThat(moved).containsExactly("A");
-        assertThat(signed).extracting(Deployment::hasCopy).containsExactly(true, false);
-        assertThat(signed.getFirst().placement().prefer())
-                .containsExactly(new Preference("A", 50), new Preference("B", 100));
-        assertThat(signed.getLast().placement().prefer()).containsExactly(new Preference("B", 100));
+    void the_directive_of_an_older_version_is_converted_once() throws Exception {
+        Migration migration = migration(false);
+        assertThat(migration.move("web", "elm")).isEqualTo("elm");
+        assertThat(migration.move("web", "oak")).isEqualTo("oak");
+        assertThat(moves).containsExactly("A to B", "B to A");
+        assertThat(network.signed)
+                .singleElement()
+                .matches(Deployment::hasOwnFence)
+                .matches(vm -> !vm.hasCopy());
     }
 
     @Test
-    void what_is_taken_back_meanwhile_is_not_deployed_again() throws Exception {
-        meanwhile = () -> known.directed.clear();
-        assertThat(migration(false).move("web", "elm")).isEqualTo("elm");
-        assertThat(signed).extracting(Deployment::hasCopy).containsExactly(true);
-    }
-
-    @Test
-    void a_copy_that_is_not_ready_for_a_moment_is_asked_again() throws Exception {
-        refusals = 2;
-        assertThat(migration(true).move("web", "")).isEqualTo("elm");
-        assertThat(moved).containsExactly("A");
+    void a_migration_that_the_director_cancels_fails() {
+        isCancelled = true;
+        assertThatThrownBy(() -> migration(true).move("web", "elm")).hasMessageContaining("web stays on oak: elm");
     }
 
     @Test
@@ -99,11 +70,9 @@ class MigrationTest {
         assertThatThrownBy(() -> migration(false).move("web", "oak")).hasMessage("web runs on oak already.");
         assertThatThrownBy(() -> migration(false).move("web", "yew")).hasMessageContaining("there are: oak, elm");
         assertThatThrownBy(() -> migration(false).move("shop", "elm")).hasMessageContaining("no virtual machine");
-        runsOn = "";
-        assertThatThrownBy(() -> migration(false).move("web", "yew"))
-                .as("also while it does not run")
-                .hasMessageContaining("there are: oak, elm");
+        runs = false;
         assertThatThrownBy(() -> migration(false).move("web", "elm")).hasMessageContaining("does not run now");
-        assertThat(signed).isEmpty();
+        assertThat(network.signed).isEmpty();
+        assertThat(moves).isEmpty();
     }
 }

@@ -61,9 +61,10 @@ class PlacesTest {
     }
 
     @Test
-    void nodes_are_told_in_the_same_order_once_each() {
-        assertThat(places.nodes("web")).containsExactly("B", "A", "C");
-        assertThat(places.nodes("shop")).isEmpty();
+    void the_standby_of_a_vm_is_no_place_to_read_a_log() {
+        assertThat(new KnownMachine(true).places.of("web"))
+                .extracting(Place::node)
+                .containsExactly("A");
     }
 
     @Test

@@ -1,149 +1,325 @@
 package network.mycelium.containers.provider.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
-import network.mycelium.containers.provider.machine.MachineDisks.Held;
+import network.mycelium.component.state.StateBinding.Start;
+import network.mycelium.containers.machines.disk.Disk;
+import network.mycelium.containers.machines.disk.DiskCopy;
+import network.mycelium.containers.provider.machine.DiskHosts.Host;
+import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Which disk a VM runs from, and which disks remain.
 class MachineDisksTest {
-    private static final Instant NOW = Instant.parse("2026-12-24T12:00:00Z");
-
     @TempDir
-    Path home;
+    Path temp;
 
-    private MachineDisks disks;
-    private Path web;
+    private DiskHosts hosts;
+    private Host oak;
+    private Host elm;
 
     @BeforeEach
-    void written() throws IOException {
-        disks = new MachineDisks(home, NOW.minus(Duration.ofDays(1)));
-        web = Files.createDirectories(disks.folder("web", "debian@sha256:1"));
-        Files.writeString(web.resolve("data"), "what it wrote");
+    void hosts() throws IOException {
+        hosts = new DiskHosts(temp);
+        oak = hosts.new Host("oak");
+        elm = hosts.new Host("elm");
     }
 
-    private void sweep(Duration later, String... wanted) throws IOException {
-        disks.sweep(Set.of(wanted), NOW.plus(later));
-    }
-
-    private Held held(long elsewhere) throws IOException {
-        return disks.held("web", "debian@sha256:1", "1f0c6a52", elsewhere);
-    }
-
-    private boolean takeCopy(Instant now) throws IOException {
-        return disks.takeCopy("web", "debian@sha256:1", "1f0c6a52", now);
+    private void runOnOak() throws IOException {
+        oak.start();
+        oak.write(1, "first");
+        oak.open.flush();
     }
 
     @Test
-    void another_image_has_another_disk() throws IOException {
-        Path other = disks.folder("web", "debian@sha256:2");
-        assertThat(other).isNotEqualTo(web);
-        assertThat(other.getParent()).isEqualTo(web.getParent());
+    void a_power_cut_right_after_a_failover_loses_nothing() throws IOException {
+        runOnOak();
+        elm.receive(oak);
+        oak.cutPower();
+        elm.takeOver();
+        elm.cutPower();
+
+        assertThatIOException().isThrownBy(oak::start).withMessage("its disk is on elm");
+        elm.start();
+        assertThat(elm.values()).containsExactly("first");
     }
 
     @Test
-    void what_a_machine_wrote_stays_while_it_is_wanted_and_an_hour_longer() throws IOException {
-        sweep(Duration.ZERO, "web");
-        sweep(Duration.ofDays(1), "web");
-        sweep(Duration.ofDays(2));
-        sweep(Duration.ofDays(2).plus(MachineDisks.KEPT));
-        assertThat(web.resolve("data")).exists();
-        sweep(Duration.ofDays(2).plus(MachineDisks.KEPT).plusSeconds(1));
-        assertThat(web.getParent()).doesNotExist();
+    void a_copy_that_cannot_be_flushed_does_not_become_the_current_disk() throws IOException {
+        runOnOak();
+        elm.receive(oak);
+        assertThatIOException()
+                .isThrownBy(() -> elm.ownership.takeOver(
+                        hosts.claim,
+                        elm.stored,
+                        () -> {
+                            throw new IOException("I/O error");
+                        },
+                        1));
+        assertThat(hosts.owner).isEqualTo("oak");
+        assertThat(elm.disks.primary("web-1")).isEmpty();
     }
 
     @Test
-    void who_wants_it_again_within_the_hour_has_it_again_for_ever() throws IOException {
-        sweep(Duration.ZERO);
-        sweep(Duration.ofMinutes(59), "web");
-        sweep(Duration.ofHours(3));
-        assertThat(web.resolve("data")).exists();
+    void a_former_disk_is_deleted_only_when_its_descendant_runs_on_its_node() throws IOException {
+        runOnOak();
+        String former = oak.stored.id();
+        elm.receive(oak);
+        elm.takeOver();
+        oak.stop();
+
+        oak.receive(elm);
+        oak.cutPower();
+        assertThat(oak.ids()).as("after half a copy").containsExactly(former);
+        oak.receive(elm);
+        oak.ownership.completeCopy(oak.stored, oak.open::flush);
+        assertThat(oak.ids()).containsExactlyInAnyOrder(former, oak.stored.id());
+        oak.takeOver();
+        assertThat(oak.ids()).containsExactly(oak.stored.id());
     }
 
     @Test
-    void a_node_that_was_off_does_not_know_at_once_what_is_wanted_again() throws IOException {
-        sweep(Duration.ZERO);
-        disks = new MachineDisks(home, NOW.plus(Duration.ofHours(9)));
-        sweep(Duration.ofHours(9));
-        sweep(Duration.ofHours(9).plusMinutes(1), "web");
-        sweep(Duration.ofHours(11));
-        assertThat(web.resolve("data")).exists();
+    void a_migration_keeps_a_disk_that_is_no_ancestor_and_an_operator_can_return_to_it() throws IOException {
+        runOnOak();
+        String real = oak.stored.id();
+        oak.stop();
+        hosts.owner = "elm";
+        hosts.start = Start.EMPTY;
+        elm.start();
+        oak.receive(elm);
+        oak.takeOver();
+        assertThat(oak.values()).isEmpty();
+        oak.stop();
+
+        hosts.order(real + ":01");
+        oak.start();
+        assertThat(oak.values()).containsExactly("first");
+        assertThat(oak.ids()).hasSize(2);
     }
 
     @Test
-    void a_machine_goes_on_with_a_copy_of_its_disk_that_is_whole_and_fresh() throws IOException {
-        Instant now = Instant.now();
-        MachineDisks.prepare(web, true);
-        assertThat(takeCopy(now)).as("half of one").isFalse();
-        Files.writeString(web.resolve("data"), "what it wrote elsewhere");
-        disks.copied("web", "debian@sha256:1", "1f0c6a52", 5);
-        assertThat(held(0)).isEqualTo(Held.OLDER);
-        assertThat(disks.latest("web", "debian@sha256:1", "1f0c6a52")).isEqualTo(5);
-        assertThat(takeCopy(now.plus(MachineDisks.FRESH.plusMinutes(1)))).isFalse();
+    void an_owner_without_its_disk_starts_empty_only_on_an_order_and_only_once() throws IOException {
+        runOnOak();
+        oak.stop();
+        hosts.owner = "elm";
+        assertThatIOException().isThrownBy(elm::start).withMessageContaining("its disk is missing");
+        hosts.owner = "oak";
+        hosts.claim = new Claim("web", "web-1", "debian@sha256:2", "");
+        assertThatIOException().isThrownBy(oak::start).withMessageContaining("of another image");
 
-        assertThat(takeCopy(now)).isTrue();
-        assertThat(held(0)).as("until a machine has run from it").isEqualTo(Held.OLDER);
-        MachineDisks.prepare(web, false);
-        MachineDisks.own(web, 6);
-        assertThat(held(5)).isEqualTo(Held.LATEST);
-        assertThat(web.resolve("data")).hasContent("what it wrote elsewhere");
+        hosts.order("new:01");
+        oak.start();
+        oak.write(2, "second");
+        oak.stop();
+        oak.start();
+        assertThat(oak.values()).containsExactly("second");
+        assertThat(oak.ids()).hasSize(2);
     }
 
     @Test
-    void after_a_boot_of_its_host_a_copy_may_have_holes() throws IOException {
-        MachineDisks.prepare(web, true);
-        disks.copied("web", "debian@sha256:1", "1f0c6a52", 5);
-        Files.writeString(web.resolve("copy"), "0f4c8a52-6f0e-4c57-b1a5-2f4b2a6a4c11");
-        assertThat(takeCopy(Instant.now())).isFalse();
+    void a_standbys_copy_outlives_its_standby_and_is_used_only_on_an_order() throws IOException {
+        runOnOak();
+        for (int i = 0; i < 3; i++) {
+            elm.receive(oak);
+            elm.ownership.completeCopy(elm.stored, elm.open::flush);
+            elm.cutPower();
+        }
+        assertThat(elm.ids()).as("each copy supersedes the one before").containsExactly(elm.stored.id());
+        hosts.owner = "elm";
+        assertThatIOException().isThrownBy(elm::start).withMessageContaining("only a standby's copy");
+        hosts.order(elm.stored.id() + ":01");
+        elm.start();
+        assertThat(elm.values()).containsExactly("first");
+        assertThat(elm.stored.lineage().ancestors())
+                .as("oak may have later writes")
+                .doesNotContain(oak.stored.lineage().run());
     }
 
     @Test
-    void a_disk_is_an_older_one_from_when_its_machine_ran_elsewhere() throws IOException {
-        assertThat(held(0)).as("no machine has run from it").isEqualTo(Held.NOTHING);
-        MachineDisks.own(web, 5);
-        assertThat(held(0)).isEqualTo(Held.LATEST);
-        assertThat(held(5)).isEqualTo(Held.LATEST);
-        assertThat(held(6)).isEqualTo(Held.OLDER);
-        assertThat(held(0)).as("also when nobody tells of it any more").isEqualTo(Held.OLDER);
-        MachineDisks.own(web, 7);
-        assertThat(held(6)).isEqualTo(Held.LATEST);
+    void a_restored_snapshot_counts_once_it_runs_and_the_replaced_disk_is_retained() throws IOException {
+        runOnOak();
+        Path snapshot = temp.resolve("snapshot");
+        try (DiskCopy copy = oak.open.keep(snapshot)) {
+            copy.finish();
+        }
+        oak.write(2, "later");
+        oak.stop();
+        String replaced = oak.stored.id();
+        oak.disks.restore("web-1", DiskHosts.IMAGE, snapshot);
+        oak.cutPower();
+        assertThat(oak.ids()).containsExactly(replaced);
+
+        oak.start(oak.disks.restore("web-1", DiskHosts.IMAGE, snapshot));
+        oak.stop();
+        oak.start();
+        assertThat(oak.values()).containsExactly("first");
+        assertThat(oak.ids()).containsExactlyInAnyOrder(replaced, oak.stored.id());
     }
 
     @Test
-    void who_deploys_it_anew_waits_for_no_disk_of_before() throws IOException {
-        MachineDisks.own(web, 5);
-        assertThat(held(6)).isEqualTo(Held.OLDER);
-        assertThat(disks.held("web", "debian@sha256:1", "99887766", 0)).isEqualTo(Held.LATEST);
-        MachineDisks.prepare(web, true);
-        disks.copied("web", "debian@sha256:1", "1f0c6a52", 6);
-        assertThat(disks.held("web", "debian@sha256:1", "99887766", 0)).isEqualTo(Held.NOTHING);
-        assertThat(disks.takeCopy("web", "debian@sha256:1", "99887766", Instant.now()))
-                .isFalse();
+    void a_disk_in_use_is_not_deleted() throws IOException {
+        runOnOak();
+        try (Closeable _ = oak.disks.lock(oak.stored)) {
+            assertThatIOException()
+                    .isThrownBy(() -> oak.disks.delete(oak.stored))
+                    .withMessageContaining("in use");
+        }
+        oak.stop();
+        oak.disks.delete(oak.stored);
+        assertThat(oak.disks.machines()).isEmpty();
+    }
+
+    private void formatTwo(Host host, String suffix, String value, Map<String, String> markers) throws IOException {
+        Path folder = host.home.resolve("web-1").resolve(StoredDisk.folderName(DiskHosts.IMAGE) + suffix);
+        try (Disk disk = host.attach(folder)) {
+            disk.write(DiskHosts.BLOCK, ByteBuffer.wrap(value.getBytes(StandardCharsets.US_ASCII)));
+        }
+        for (var marker : markers.entrySet()) {
+            Files.writeString(folder.resolve(marker.getKey()), marker.getValue());
+        }
     }
 
     @Test
-    void a_restored_disk_holds_once_a_machine_has_run_from_it() throws IOException {
-        Path kept = Files.createDirectories(home.resolve("kept"));
-        Files.writeString(kept.resolve("data"), "what it had written before");
-        disks.restored("web", "debian@sha256:1", kept);
-        assertThat(disks.folder("web", "debian@sha256:1"))
-                .as("a crash changes nothing")
-                .isEqualTo(web);
+    void disks_of_format_2_open_whole_and_keep_their_roles() throws IOException {
+        formatTwo(oak, ".1", "current", Map.of("run", "7", "latest-1f0c6a52", "5"));
+        formatTwo(oak, ".2", "half restored", Map.of("copy", ""));
+        formatTwo(elm, "", "older", Map.of("run", "5", "latest-1f0c6a52", "7"));
+        hosts.start = Start.EXISTING;
+        oak.cutPower();
+        List<String> before = oak.ids();
+        oak.start();
+        assertThat(oak.values()).containsExactly("current");
+        assertThat(oak.ids()).hasSize(1).isEqualTo(before);
 
-        Path restored = disks.restored("web", "debian@sha256:1", kept);
-        MachineDisks.own(restored, 5);
-        assertThat(disks.folder("web", "debian@sha256:1")).isEqualTo(restored);
-        assertThat(held(0)).isEqualTo(Held.LATEST);
-        assertThat(restored.resolve("data")).hasSameTextualContentAs(kept.resolve("data"));
-        assertThat(restored.getParent())
-                .as("what is not needed any more")
-                .isDirectoryNotContaining(each -> !each.equals(restored));
+        assertThat(elm.disks.primary("web-1")).isEmpty();
+        elm.receive(oak);
+        elm.takeOver();
+        assertThat(elm.ids()).as("its ancestry is unknown").hasSize(2);
+    }
+
+    @Test
+    void no_sequence_of_faults_and_orders_loses_an_acknowledged_write() {
+        Seeds.each(20, seed -> {
+            try {
+                new Run(new DiskHosts(temp.resolve("seed" + seed)), new Random(seed)).run();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    /// The running VM has all that was acknowledged since its last reset. Some disk has each earlier value.
+    private static final class Run {
+        private final DiskHosts world;
+        private final Random random;
+        private final List<Host> all = new ArrayList<>();
+        private final List<String> sinceReset = new ArrayList<>();
+        private final List<String> ever = new ArrayList<>();
+        private Host primary;
+        private Host standby;
+
+        Run(DiskHosts world, Random random) throws IOException {
+            this.world = world;
+            this.random = random;
+            for (String name : List.of("oak", "elm", "ash")) {
+                all.add(world.new Host(name));
+            }
+            primary = all.getFirst();
+            primary.start();
+        }
+
+        void run() throws IOException {
+            for (int step = 0; step < 40; step++) {
+                step(step);
+                assertThat(primary.values()).isEqualTo(sinceReset);
+            }
+            Set<String> kept = new HashSet<>();
+            for (Host host : all) {
+                host.cutPower();
+                for (StoredDisk stored : host.disks.all("web-1")) {
+                    try (Disk disk = host.attach(stored.folder())) {
+                        kept.addAll(DiskHosts.values(disk));
+                    }
+                }
+            }
+            assertThat(kept).isEqualTo(Set.copyOf(ever));
+        }
+
+        private void step(int step) throws IOException {
+            switch (random.nextInt(10)) {
+                case 0, 1, 2 -> write(step);
+                case 3, 4, 5 -> replicate();
+                case 6, 7 -> failOver();
+                case 8 -> {
+                    for (Host host : all) {
+                        host.cutPower();
+                    }
+                    standby = null;
+                    primary.start();
+                }
+                default -> reset(step);
+            }
+        }
+
+        private void write(int step) throws IOException {
+            String value = "value" + step;
+            primary.write(step, value);
+            primary.open.flush();
+            if (standby != null) {
+                standby.write(step, value);
+            }
+            sinceReset.add(value);
+            ever.add(value);
+        }
+
+        private void dropStandby() throws IOException {
+            if (standby != null) {
+                standby.stop();
+                standby = null;
+            }
+        }
+
+        private void replicate() throws IOException {
+            dropStandby();
+            standby = all.get((all.indexOf(primary) + 1 + random.nextInt(2)) % all.size());
+            standby.receive(primary);
+            if (random.nextBoolean()) {
+                standby.ownership.completeCopy(standby.stored, standby.open::flush);
+            }
+        }
+
+        private void failOver() throws IOException {
+            if (standby != null) {
+                primary.cutPower();
+                standby.takeOver();
+                primary = standby;
+                standby = null;
+            }
+        }
+
+        private void reset(int step) throws IOException {
+            dropStandby();
+            primary.stop();
+            world.order("new:" + step);
+            primary.start();
+            sinceReset.clear();
+        }
     }
 }

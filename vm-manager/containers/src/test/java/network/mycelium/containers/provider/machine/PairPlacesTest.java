@@ -16,6 +16,9 @@ import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.Running;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.StateBinding;
+import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.containers.provider.machine.PairPlaces.Move;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.Fakes;
@@ -33,6 +36,7 @@ class PairPlacesTest {
 
     private final List<NodeReport> reports = new ArrayList<>();
     private List<PeerId> placed = List.of(OAK, ELM);
+    private String target = "";
     private long now;
     private final PairPlaces places = new PairPlaces(
             Fakes.of(
@@ -44,6 +48,12 @@ class PairPlacesTest {
                                             .map(PeerId::toString)
                                             .toList(),
                             "nodes", given -> reports)),
+            Fakes.of(
+                    InstanceStates.class,
+                    Map.of(
+                            "bindings",
+                            given -> List.of(new StateBinding(
+                                    "containers/shop", 0, OAK.toString(), List.of(), this.target, Start.EXISTING)))),
             OAK,
             "shop",
             () -> now);
@@ -65,6 +75,17 @@ class PairPlacesTest {
     }
 
     @Test
+    void a_migration_needs_no_delay_and_a_cancelled_one_drops_the_standby_of_a_plain_vm() {
+        target = ASH.toString();
+        assertThat(places.others()).containsExactly(ASH);
+        assertThat(places.move(ELM, true)).isEqualTo(Move.COPY_ELSEWHERE);
+        assertThat(places.move(ASH, true)).isEqualTo(Move.HAND_OVER);
+        assertThat(places.move(ASH, false)).isEqualTo(Move.HAND_OVER);
+        target = "";
+        assertThat(places.move(ASH, false)).isEqualTo(Move.COPY_ELSEWHERE);
+    }
+
+    @Test
     void a_node_is_spare_once_two_others_have_it_for_a_while() {
         says(OAK, true, "ACTIVE");
         says(ELM, true, "ACTIVE");
@@ -82,17 +103,17 @@ class PairPlacesTest {
     @Test
     void a_machine_moves_when_its_places_have_changed_for_good() {
         assertThat(places.others()).containsExactly(ELM);
-        assertThat(places.move(ELM)).isEqualTo(Move.NONE);
+        assertThat(places.move(ELM, true)).isEqualTo(Move.NONE);
         placed = List.of(ELM, ASH);
-        assertThat(places.move(ELM)).isEqualTo(Move.NONE);
+        assertThat(places.move(ELM, true)).isEqualTo(Move.NONE);
         passes(Duration.ofSeconds(30));
-        assertThat(places.move(ELM)).isEqualTo(Move.HAND_OVER);
+        assertThat(places.move(ELM, true)).isEqualTo(Move.HAND_OVER);
         placed = List.of(OAK, ASH);
-        assertThat(places.move(ELM)).isEqualTo(Move.NONE);
+        assertThat(places.move(ELM, true)).isEqualTo(Move.NONE);
         passes(Duration.ofSeconds(30));
-        assertThat(places.move(ELM)).isEqualTo(Move.COPY_ELSEWHERE);
+        assertThat(places.move(ELM, true)).isEqualTo(Move.COPY_ELSEWHERE);
         placed = List.of(OAK);
         passes(Duration.ofMinutes(1));
-        assertThat(places.move(ELM)).as("better there than nowhere").isEqualTo(Move.NONE);
+        assertThat(places.move(ELM, true)).as("better there than nowhere").isEqualTo(Move.NONE);
     }
 }

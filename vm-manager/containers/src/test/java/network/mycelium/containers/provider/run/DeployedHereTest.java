@@ -156,10 +156,10 @@ class DeployedHereTest {
 
     @Test
     void a_node_that_stands_by_is_well_and_takes_over_by_itself() throws InterruptedException {
-        refusal = new StandsByException(State.STARTING);
+        refusal = new StandsByException(State.STARTING, "it has no copy yet");
         begin(WEB);
         await(() -> web.health().problem().contains("no copy yet"));
-        refusal = new StandsByException(State.HEALTHY);
+        refusal = new StandsByException(State.HEALTHY, "");
         await(() -> web.health().state() == State.HEALTHY);
         assertThat(web.running()).isEmpty();
         refusal = null;

@@ -3,6 +3,7 @@ package network.mycelium.containers.core.document;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.Machine;
 
 /// The field `machine`, and what a virtual machine cannot have.
@@ -12,6 +13,8 @@ final class MachineReader {
 
     private static final int LARGEST_DISK = 512;
     private static final Pattern LINE = Pattern.compile("[^\\p{Cntrl}]{0,1024}");
+    private static final Pattern SECRET = Pattern.compile("(userdata_[0-9a-f]{16})?");
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]{0,32}");
     /// Of a container's program, which a machine does not have.
     private static final List<String> OF_CONTAINERS =
             List.of("command", "environment", "directory", "user", "volumes", "config", "secrets", "security");
@@ -41,8 +44,19 @@ final class MachineReader {
                 machine.text("arguments", "", LINE, "one line for a kernel"),
                 keys,
                 machine.text("userData", ""),
-                machine.truth("ramBackup", false));
+                machine.text("userDataSecret", "", SECRET, "a name that `container deploy` chose"),
+                machine.truth("ramBackup", false),
+                assigned(fields.object(Machine.Assigned.FIELD)));
         machine.done();
         return Optional.of(read);
+    }
+
+    private static Machine.Assigned assigned(Fields fields) {
+        var assigned = new Machine.Assigned(
+                fields.truth("ownFence", false),
+                fields.text("diskOrder", "", DiskOrder.FORM, "an order that a `vm` command wrote"),
+                fields.text("cloudInit", "", HEX, "hexadecimal digits"));
+        fields.done();
+        return assigned;
     }
 }

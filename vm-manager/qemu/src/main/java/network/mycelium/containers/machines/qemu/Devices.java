@@ -3,6 +3,7 @@ package network.mycelium.containers.machines.qemu;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Map;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.GuestOutput;
 
@@ -11,6 +12,11 @@ public interface Devices extends AutoCloseable {
     GuestDisk disk();
 
     GuestOutput output();
+
+    /// Identifies the disk and its history to a standby, as JSON values.
+    default Map<String, Object> origin() {
+        return Map.of();
+    }
 
     /// Changes the disk of a machine that does not run yet.
     void write(long offset, ByteBuffer data) throws IOException;
@@ -39,7 +45,8 @@ public interface Devices extends AutoCloseable {
     /// Takes all frames that wait in the socket. The machine stands still and sends no more.
     void settle() throws IOException;
 
-    /// The machine runs here from now on: it is reached at its address by this node.
+    /// The machine runs here from now on: it is reached at its address by this node. A disk that a standby received is
+    /// durable when this returns.
     void runs() throws IOException;
 
     /// Lets go of both. What was written stays for the next process.

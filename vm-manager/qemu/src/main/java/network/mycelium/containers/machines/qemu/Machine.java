@@ -51,7 +51,7 @@ public final class Machine implements Guest {
 
     @Override
     public byte[] description() {
-        return hull.description.bytes();
+        return hull.description.bytes(hull.devices.origin());
     }
 
     @Override

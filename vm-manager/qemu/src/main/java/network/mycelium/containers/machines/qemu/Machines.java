@@ -1,6 +1,7 @@
 package network.mycelium.containers.machines.qemu;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.ram.GuestHost;
+import network.mycelium.ram.Standby;
 
 /// The virtual machines of this node. Thread-safe.
 public final class Machines implements GuestHost {
@@ -97,7 +99,11 @@ public final class Machines implements GuestHost {
     }
 
     @Override
-    public Waiting standby(String name, byte[] description) throws IOException {
+    public Standby standby(String name, byte[] description) throws IOException {
+        return waiting(name, description);
+    }
+
+    Waiting waiting(String name, byte[] description) throws IOException {
         Description wanted = Description.read(description);
         if (!wanted.spec().name().equals(name)) {
             throw new IOException("This describes " + wanted.spec().name() + ", and not " + name);
@@ -105,22 +111,15 @@ public final class Machines implements GuestHost {
         return new Waiting(build(wanted, true), this::run);
     }
 
-    /// Takes over the machines that run since before this process. One that cannot be is logged and left to its
-    /// container's end.
-    public List<Machine> adopt() {
-        var found = new ArrayList<Machine>();
+    /// Takes over a machine that runs since before this process.
+    public Machine adopt(String name) throws IOException {
         for (Container container : runtime.found()) {
             String label = container.labels().get(LABEL);
-            if (label != null) {
-                try {
-                    found.add(adopt(
-                            container, Description.read(label.getBytes(java.nio.charset.StandardCharsets.UTF_8))));
-                } catch (IOException e) {
-                    LOG.log(System.Logger.Level.WARNING, "{0} is not taken over: {1}", container.id(), e.getMessage());
-                }
+            if (label != null && container.id().equals(name)) {
+                return adopt(container, Description.read(label.getBytes(StandardCharsets.UTF_8)));
             }
         }
-        return found;
+        throw new IOException(name + " no longer runs");
     }
 
     private Machine adopt(Container container, Description description) throws IOException {

@@ -155,7 +155,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
     }
 
     Machine restore(Machines machines) throws IOException {
-        try (Waiting waiting = machines.standby(spec().name(), description.bytes())) {
+        try (Waiting waiting = machines.waiting(spec().name(), description.bytes())) {
             SparseFiles.copy(folder.resolve(MEMORY), waiting.memory());
             return waiting.start(Files.readAllBytes(folder.resolve(DEVICES)));
         }

@@ -66,7 +66,7 @@ class MachinesTest {
         try (var runtime = lab.runtime("one")) {
             Machines machines = lab.machines(runtime, "one", container -> {});
             machines.listen(events::add);
-            Machine machine = machines.adopt().getFirst();
+            Machine machine = machines.adopt("web");
             assertEquals(process, machine.memory().process());
             try (var console = machine.console()) {
                 String look = "mount -t vfat /dev/vdb /mnt && cat /mnt/* && findfs LABEL=cidata && echo $((40 + 2))\n";

@@ -11,7 +11,8 @@ import network.mycelium.node.command.Json;
 ///
 /// @param keys of SSH, a line each, for the image's usual user
 /// @param userData as `#cloud-config` or a script; may be empty
-public record CloudInit(List<String> keys, String userData) {
+/// @param instance part of the instance ID; cloud-init applies keys and user data again when it changes. May be empty
+public record CloudInit(List<String> keys, String userData, String instance) {
     private static final int LONGEST = 256 << 10;
     /// By this label cloud-init finds the disk.
     private static final String LABEL = "cidata";
@@ -23,11 +24,15 @@ public record CloudInit(List<String> keys, String userData) {
         }
     }
 
+    public CloudInit(List<String> keys, String userData) {
+        this(keys, userData, "");
+    }
+
     /// @param hostname that the system takes
     public byte[] disk(String hostname) {
         // JSON is YAML, too, and knows how to quote.
         var metaData = new LinkedHashMap<String, Object>();
-        metaData.put("instance-id", hostname);
+        metaData.put("instance-id", instance.isEmpty() ? hostname : hostname + "-" + instance);
         metaData.put("local-hostname", hostname);
         metaData.put("public-keys", keys);
         var card = Map.of("match", Map.of("name", "e*"), "dhcp4", true);

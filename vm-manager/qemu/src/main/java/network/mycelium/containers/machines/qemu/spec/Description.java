@@ -20,6 +20,10 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
     }
 
     public String text() {
+        return Json.write(fields());
+    }
+
+    private Map<String, Object> fields() {
         var text = new LinkedHashMap<String, Object>();
         text.put("name", spec.name());
         text.put("image", spec.image());
@@ -29,14 +33,32 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
         spec.cloudInit().ifPresent(init -> {
             text.put("keys", init.keys());
             text.put("userData", init.userData());
+            text.put("instance", init.instance());
         });
         text.put("machine", machine);
         text.put("accelerator", accelerator);
-        return Json.write(text);
+        return text;
     }
 
     public byte[] bytes() {
         return text().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The same with the origin of the VM's disk, for its standby.
+    public byte[] bytes(Map<String, Object> disk) {
+        Map<String, Object> fields = fields();
+        fields.put("disk", disk);
+        return Json.write(fields).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// What [#bytes(Map)] added; empty if an older version wrote the description.
+    ///
+    /// @param bytes accepted by [#read]
+    public static Map<?, ?> disk(byte[] bytes) {
+        return JsonText.parse(new String(bytes, StandardCharsets.UTF_8)) instanceof Map<?, ?> map
+                        && map.get("disk") instanceof Map<?, ?> disk
+                ? disk
+                : Map.of();
     }
 
     /// @param bytes may come from a node that lies
@@ -61,8 +83,9 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
     }
 
     private static Optional<CloudInit> cloudInit(Map<?, ?> map) {
+        String instance = map.get("instance") instanceof String text ? text : "";
         return map.get("keys") instanceof List<?> keys && map.get("userData") instanceof String userData
-                ? Optional.of(new CloudInit(keys.stream().map(String::valueOf).toList(), userData))
+                ? Optional.of(new CloudInit(keys.stream().map(String::valueOf).toList(), userData, instance))
                 : Optional.empty();
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
@@ -62,12 +63,16 @@ class CommandLineTest {
 
     @Test
     void another_node_reads_what_a_machine_is() throws Exception {
-        var init = new CloudInit(List.of("ssh-ed25519 A", "ssh-rsa B"), "#!/bin/sh\necho \"hello\"\n");
+        var init = new CloudInit(List.of("ssh-ed25519 A", "ssh-rsa B"), "#!/bin/sh\necho \"hello\"\n", "1f0c");
         var spec = new MachineSpec("web", "debian", 64 << 20, 1, "quiet", Optional.of(init));
         for (Description one : List.of(Description.of(spec, QEMU), Description.of(PLAIN, QEMU))) {
             assertEquals(one, Description.read(one.bytes()));
             assertEquals(QEMU, one.with(QEMU));
+            assertEquals(one, Description.read(one.bytes(Map.of("run", "a"))));
+            assertEquals(Map.of("run", "a"), Description.disk(one.bytes(Map.of("run", "a"))));
+            assertEquals(Map.of(), Description.disk(one.bytes()));
         }
+        assertTrue(new String(init.disk("web"), StandardCharsets.UTF_8).contains("\"web-1f0c\""), "instance ID");
         for (String bad : List.of("", "[]", "{}", "{\"name\":1}")) {
             String why = assertThrows(IOException.class, () -> Description.read(bad.getBytes(StandardCharsets.UTF_8)))
                     .getMessage();
