@@ -8,10 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,8 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.jar.Attributes;
-import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.Seeds;
@@ -145,7 +139,7 @@ class IpfsIT {
         assertReads(founder, cid, folder);
 
         // Another version goes on with it.
-        network.publish(founder, component("0.1.1"));
+        network.publish(founder, BuiltComponents.withVersion("ipfs", "0.1.1", temp));
         direct(founder, "ipfs@0.1.1");
         for (NodeProcess node : all) {
             await().atMost(SOON)
@@ -159,38 +153,6 @@ class IpfsIT {
                 .untilAsserted(() -> assertThat(rows(founder, "ipfs", "pin", "ls"))
                         .anyMatch(row -> row.getString("cid").equals(cid)));
         assertReads(founder, cid, folder);
-    }
-
-    /// The component as it was built, but for its version.
-    private Path component(String version) throws IOException {
-        Path jar = temp.resolve("ipfs-%s.jar".formatted(version));
-        try (Stream<Path> built = Files.list(NodeProcess.dist().resolve("repository/bundles"))) {
-            Files.copy(
-                    built.filter(file -> file.getFileName().toString().startsWith("network.mycelium.ipfs-"))
-                            .findFirst()
-                            .orElseThrow(),
-                    jar);
-        }
-        try (FileSystem files = FileSystems.newFileSystem(jar)) {
-            Path place = files.getPath("META-INF/MANIFEST.MF");
-            Manifest manifest;
-            try (InputStream in = Files.newInputStream(place)) {
-                manifest = new Manifest(in);
-            }
-            Attributes headers = manifest.getMainAttributes();
-            String before = headers.getValue("Bundle-Version");
-            headers.putValue("Bundle-Version", version);
-            headers.putValue(
-                    "Provide-Capability",
-                    headers.getValue("Provide-Capability")
-                            .replace(
-                                    "version:Version=\"%s\"".formatted(before),
-                                    "version:Version=\"%s\"".formatted(version)));
-            try (OutputStream out = Files.newOutputStream(place)) {
-                manifest.write(out);
-            }
-        }
-        return jar;
     }
 
     @Test
