@@ -201,7 +201,14 @@ public final class DeployCommands implements CommandGroup {
         machines.release(Optional.of(Directing.document(directive).deployment()));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
-                : "%s ends on all nodes.%s".formatted(instance, Directing.document(directive).deployment().hasLocalVolume() ? " Its volumes stay; see `volume list`." : "");
+                : "%s ends on all nodes.%s".formatted(instance, kept(Directing.document(directive).deployment()));
+    }
+
+    private static String kept(Deployment deployment) {
+        if (deployment.machine().isPresent()) {
+            return " Its disks stay; see `vm disks`.";
+        }
+        return deployment.hasLocalVolume() ? " Its volumes stay; see `volume list`." : "";
     }
 
     private Object scale(Arguments a) throws Exception {
