@@ -15,12 +15,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.json.JSONObject;
@@ -322,14 +320,13 @@ class EndophyteIT {
         }
     }
 
-    /// What tells the disk on a node from any that is made later.
+    /// The ID of the current disk, as the node that has it reports it.
     private static Object disk(int node) throws IOException {
-        Path machines = network.nodes.get(node).home.resolve("state/containers/machines");
-        try (Stream<Path> files = Files.walk(machines)) {
-            Path written =
-                    files.filter(file -> file.endsWith("written")).findFirst().orElseThrow();
-            return Files.readAttributes(written, BasicFileAttributes.class).fileKey();
-        }
+        return rows(network.nodes.get(node), "vm", "disks", NAME).stream()
+                .filter(row -> row.getString("role").equals("current") && number(row.getString("node")) == node)
+                .map(row -> row.getString("disk"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
