@@ -10,5 +10,6 @@
   <description>The operator shell, as a service.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

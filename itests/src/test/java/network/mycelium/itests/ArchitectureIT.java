@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aQute.bnd.header.Parameters;
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -133,7 +134,7 @@ class ArchitectureIT {
     @Test
     void the_shell_knows_no_capability() {
         assertThat(broken(
-                        from -> from.startsWith("network.mycelium.shell"),
+                        from -> from.startsWith("network.mycelium.shell."),
                         to -> !Layers.isOurs(to)
                                         || to.startsWith("network.mycelium.shell")
                                         || to.equals("network.mycelium.node.command")
@@ -143,6 +144,16 @@ class ArchitectureIT {
                                 ? null
                                 : "the shell knows what bundles bring, and no bundle"))
                 .isEmpty();
+        // Orders and RemoteShell name types of the network, which the shell's api can do without.
+        assertThat(MODULES)
+                .filteredOn(module -> module.name().equals("network.mycelium.shell.api"))
+                .singleElement()
+                .satisfies(api -> assertThat(new Parameters(api.headers().getValue("Import-Package")).asMapMap())
+                        .allSatisfy((name, clause) -> assertThat(!Layers.isOurs(name)
+                                        || name.equals("network.mycelium.node.command")
+                                        || "optional".equals(clause.get("resolution:")))
+                                .as(name)
+                                .isTrue()));
     }
 
     @Test

@@ -23,6 +23,7 @@ import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CallerSlots;
+import network.mycelium.shell.RemoteShell;
 import network.mycelium.shell.Shell;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

@@ -9,7 +9,7 @@ import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.remote.Orders.Order;
+import network.mycelium.shell.Orders.Order;
 
 /// Orders as bodies of statements.
 final class OrderCodec {

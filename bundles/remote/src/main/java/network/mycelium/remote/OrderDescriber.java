@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.StatementDescriber;
 import network.mycelium.node.command.Secrets;
-import network.mycelium.remote.Orders.Order;
+import network.mycelium.shell.Orders.Order;
 import org.osgi.service.component.annotations.Component;
 
 /// Describes orders, without the secrets in their commands.

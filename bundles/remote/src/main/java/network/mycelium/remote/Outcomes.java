@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.files.AtomicFiles;
-import network.mycelium.remote.Orders.Outcome;
+import network.mycelium.shell.Orders.Outcome;
 
 /// What became of the orders on this node. A file each has exit and time on its first line, then the end of what the
 /// command wrote; it is kept for [#KEPT], and [#MAX_KEPT] of them. The file `done` has the ids of the last [#MAX_DONE]

@@ -26,6 +26,24 @@ public record ComponentStatus(
         long idleSince,
         List<Rejected> rejected) {
 
+    /// A component without rejected versions.
+    public ComponentStatus(
+            String name,
+            String version,
+            State state,
+            String problem,
+            List<String> holders,
+            List<String> neededBy,
+            List<String> bundles,
+            String previous,
+            boolean pinned,
+            int restarts,
+            long idleSince) {
+        this(
+                name, version, state, problem, holders, neededBy, bundles, previous, pinned, restarts, idleSince,
+                List.of());
+    }
+
     /// A version that failed too often on this node.
     ///
     /// @param sha256 digest of its root bundle

@@ -78,8 +78,23 @@ public record Directive(
             Spread spread,
             List<Preference> prefer) {
         this(
-                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, instance, needs, spread, prefer, State.UNDECLARED);
+                component,
+                versions,
+                selector,
+                count,
+                priority,
+                rollout,
+                expires,
+                sequence,
+                issued,
+                signers,
+                settings,
+                once,
+                instance,
+                needs,
+                spread,
+                prefer,
+                State.UNDECLARED);
     }
 
     /// Of a component as a whole.
@@ -130,6 +145,20 @@ public record Directive(
         this(
                 component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, Map.of(),
                 Once.NO);
+    }
+
+    /// A directive without a time of issue, which signing sets.
+    public Directive(
+            String component,
+            String versions,
+            Selector selector,
+            int count,
+            int priority,
+            Optional<Rollout> rollout,
+            Instant expires,
+            long sequence,
+            List<String> signers) {
+        this(component, versions, selector, count, priority, rollout, expires, sequence, Instant.EPOCH, signers);
     }
 
     /// Whether at most one of a component runs.
@@ -282,6 +311,11 @@ public record Directive(
                 boolean paused,
                 List<String> order) {
             this(from, canaries, wavePercent, windowSeconds, failures, paused, order, Map.of());
+        }
+
+        /// A rollout of versions whose order of nodes is chosen when it is signed.
+        public Rollout(String from, int canaries, int wavePercent, int windowSeconds, int failures, boolean paused) {
+            this(from, canaries, wavePercent, windowSeconds, failures, paused, List.of());
         }
 
         /// Of an instance's settings.

@@ -38,6 +38,14 @@ public interface Director {
     ///     signed then
     Directive direct(Directive directive, boolean force) throws RefusedException;
 
+    /// Signs a directive even if it has no effect yet.
+    ///
+    /// @deprecated use [#direct(Directive, boolean)], which can refuse a directive that selects nothing
+    @Deprecated
+    default Directive direct(Directive directive) throws RefusedException {
+        return direct(directive, true);
+    }
+
     /// As [#direct], in place of what the caller read and of nothing else: so it undoes no change that the caller did
     /// not see.
     ///
@@ -146,6 +154,17 @@ public interface Director {
             List<Running> components,
             int leftOut,
             Map<String, String> status) {
+        /// A complete report of a node that has taken all its roles.
+        public NodeReport(
+                String peer,
+                String name,
+                boolean alive,
+                Optional<Instant> maintenance,
+                Set<String> roles,
+                List<Running> components) {
+            this(peer, name, alive, maintenance, roles, Map.of(), components, 0);
+        }
+
         /// One that tells nothing else of itself.
         public NodeReport(
                 String peer,

@@ -1,7 +1,9 @@
 package network.mycelium.repository;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.SeekableByteChannel;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +37,26 @@ public interface BundleStore {
     /// A bundle in the cache.
     ///
     /// @param source where it came from: `cache`, or the name of the [BundleSource]
-    record Loaded(String source, Content content) {}
+    record Loaded(String source, Content content) {
+        /// @deprecated use [#Loaded(String, Content)]
+        @Deprecated
+        public Loaded(byte[] bytes, String source) {
+            this(source, () -> new ByteArrayInputStream(bytes));
+        }
+
+        /// Reads the whole bundle into memory.
+        ///
+        /// @throws UncheckedIOException if the cached file is missing or damaged
+        /// @deprecated use [#content], which needs no heap for a large bundle
+        @Deprecated
+        public byte[] bytes() {
+            try (InputStream in = content.open()) {
+                return in.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
 
     /// A bundle's bytes.
     @FunctionalInterface

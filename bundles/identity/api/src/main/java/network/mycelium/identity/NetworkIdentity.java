@@ -31,6 +31,23 @@ public interface NetworkIdentity {
     ///     the network, for good.
     Founding init(String name, boolean recovery) throws IdentityException;
 
+    /// As [#init(String, boolean)], with a number of operators who must sign a directive or an order. While the
+    /// network has fewer operators, all of them must sign.
+    default Founding init(String name, boolean recovery, int threshold) throws IdentityException {
+        if (threshold != 1) {
+            throw new IdentityException(IdentityException.Kind.INVALID, "This provider supports threshold 1 only.");
+        }
+        return init(name, recovery);
+    }
+
+    /// Creates a network without recovery codes, because it cannot return any.
+    ///
+    /// @deprecated use [#init(String, boolean, int)]
+    @Deprecated
+    default Network init(String name, int threshold) throws IdentityException {
+        return init(name, false, threshold).network();
+    }
+
     /// Comes back as an operator of a network whose operators' keys are lost, by its recovery codes. This node must
     /// belong to none.
     ///
@@ -163,6 +180,11 @@ public interface NetworkIdentity {
     /// @return this node's peer id after its next start
     PeerId rotateKey(List<String> codes) throws IdentityException;
 
+    /// As [#rotateKey(List)], without recovery codes.
+    default PeerId rotateKey() throws IdentityException {
+        return rotateKey(List.of());
+    }
+
     /// Says that a member's present key is the right one, after it gave itself another: no key before it can say
     /// otherwise any more.
     Statement confirm(PeerId member) throws IdentityException;
@@ -204,6 +226,11 @@ public interface NetworkIdentity {
 
     /// @param hash SHA-256 over the hash of the entry before and this entry
     record AuditEntry(long number, Instant time, Deed deed, String hash) {
+        /// An entry without actor and outcome.
+        public AuditEntry(long number, Instant time, String action, String details, String hash) {
+            this(number, time, new Deed("", "", action, details, ""), hash);
+        }
+
         public String action() {
             return deed.action();
         }

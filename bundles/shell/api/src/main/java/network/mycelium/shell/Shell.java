@@ -53,6 +53,21 @@ public interface Shell {
             this(name, key, access, origin, Path.of("").toAbsolutePath());
         }
 
+        /// @param elsewhere whether the caller is on another machine; such a caller has the rights of one over SSH
+        /// @deprecated use [#User(String, String, Access, Origin)]
+        @Deprecated
+        public User(String name, Access access, boolean elsewhere) {
+            this(name, name, access, elsewhere ? Origin.SSH : Origin.CONTROL_SOCKET);
+        }
+
+        /// Whether the caller is on another machine.
+        ///
+        /// @deprecated use [#origin]
+        @Deprecated
+        public boolean elsewhere() {
+            return origin != Origin.TERMINAL && origin != Origin.CONTROL_SOCKET;
+        }
+
         /// Whether this is the node's own shell: its terminal, its control socket, or SSH with full access. Only
         /// there are commands given that handle its keys and files, and those of other bundles.
         public boolean local() {
@@ -78,6 +93,14 @@ public interface Shell {
     ///
     /// @param in keys as a terminal in raw mode sends them
     Session open(InputStream in, OutputStream out, Screen screen, User user) throws IOException;
+
+    /// Runs a session until its user leaves or the input ends.
+    ///
+    /// @deprecated use [#open], whose session can be resized and hung up
+    @Deprecated
+    default void interact(InputStream in, OutputStream out, Screen screen, User user) throws IOException {
+        open(in, out, screen, user).run();
+    }
 
     /// Somebody at a terminal.
     interface Session {

@@ -65,6 +65,7 @@ public final class InstalledBundles {
         this.stopTimeout = stopTimeout;
         this.slow = new SlowStops(context, patience, bundle -> refresh(List.of(bundle)));
         this.hook = new WiringHook(context);
+        MovedTypeWeaver.watch(context);
     }
 
     public WiringHook hook() {

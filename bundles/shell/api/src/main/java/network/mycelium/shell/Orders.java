@@ -1,4 +1,4 @@
-package network.mycelium.remote;
+package network.mycelium.shell;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.libp2p.PeerId;
+import org.osgi.annotation.versioning.ProviderType;
 
 /// Commands that the network gives to its nodes: signed as directives are, done by each member that is selected, once,
 /// before a deadline. Who is away is told when it is back, if the deadline has not passed by then. A service while the
 /// node belongs to a network; safe from any thread.
+@ProviderType
 public interface Orders {
     /// @param id names it, on every node
     /// @param command the words of a command of the shell
