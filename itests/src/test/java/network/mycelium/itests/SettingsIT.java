@@ -77,12 +77,12 @@ class SettingsIT {
     }
 
     @Test
-    void old_files_and_unknown_pids_are_told() throws Exception {
+    void damaged_old_files_and_unknown_pids_are_told() throws Exception {
         Files.createDirectories(config.resolve("network/mycelium"));
-        Files.writeString(config.resolve("network/mycelium/storage.config"), "url=\"jdbc:h2:mem:x\"\n");
+        Files.writeString(config.resolve("network/mycelium/storage.config"), "url=\"jdbc:h2:me");
         Files.writeString(config.resolve("network.mycelium.libp2q.conf"), "listen = x\n");
         assertThat(node.send("node", "config").ok().out())
-                .contains("config/network/mycelium/storage.config: it is of an old format and ignored")
+                .contains("config/network/mycelium/storage.config: it is of format 1 and cannot be converted")
                 .contains("config/network.mycelium.libp2q.conf: no component that is loaded has such settings");
     }
 

@@ -51,6 +51,8 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class PeerRepository implements NetworkRepository, BundleSource {
     private static final Logger LOG = System.getLogger(PeerRepository.class.getName());
     private static final String INDEX = "index.xml";
+    /// Of an index of format 1.
+    private static final String SIGNATURE = "index.xml.sig";
     /// Of a file that is offered to the network and not approved yet.
     private static final String PROPOSED = ".proposed";
 
@@ -196,6 +198,10 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
             Path repository = repository(publisher);
             AtomicFiles.createFolders(repository);
             have(repository.resolve(INDEX), approved.index(), approved.indexSize());
+            if (!approved.signature().isEmpty()) {
+                have(repository.resolve(SIGNATURE), approved.signature(), approved.signatureSize());
+                files.put(approved.signature(), repository.resolve(SIGNATURE));
+            }
             indexes.add(repository.toUri(), Optional.of(publisher));
             files.put(approved.index(), repository.resolve(INDEX));
             if (Files.exists(repository.resolve(OFFERED))) {
@@ -267,6 +273,9 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
             byte[] index = Files.readAllBytes(from.resolve(INDEX));
             AtomicFiles.write(repository.resolve(OFFERED), "");
             var approved = new ApprovedIndex(source.sequence(), Sha256.of(index), index.length);
+            if (Files.exists(from.resolve(SIGNATURE))) {
+                approved = withSignature(approved, from.resolve(SIGNATURE), repository.resolve(SIGNATURE + PROPOSED));
+            }
             // Beside the one that is used, for others may have to sign first.
             Path proposed = repository.resolve(INDEX + PROPOSED);
             AtomicFiles.write(proposed, index);
@@ -280,6 +289,17 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         } catch (IdentityException e) {
             throw new RepositoryException(Kind.UNTRUSTED, e.getMessage(), e);
         }
+    }
+
+    private ApprovedIndex withSignature(ApprovedIndex index, Path from, Path proposed) throws IOException {
+        byte[] signature;
+        try (InputStream in = Files.newInputStream(from)) {
+            signature = in.readNBytes(ApprovedIndex.MAX_SIGNATURE);
+        }
+        AtomicFiles.write(proposed, signature);
+        String digest = Sha256.of(signature);
+        files.put(digest, proposed);
+        return new ApprovedIndex(index.sequence(), index.index(), index.indexSize(), digest, signature.length);
     }
 
     @Override

@@ -15,6 +15,8 @@ class ApprovedIndexTest {
         var random = new Random(Seeds.first());
         var messages = new RandomMessages(random)
                 .where("ApprovedIndex.index", RandomMessages.bytes(32))
+                .where("ApprovedIndex.signature", RandomMessages.bytes(32))
+                .where("ApprovedIndex.signature_size", RandomMessages.numbers(1, 4 << 10))
                 .where("ApprovedIndex.index_size", RandomMessages.numbers(1, 32 << 20));
         Comparisons.check(
                 Schema.of("mycelium/repository/v1/blobs.proto").message("ApprovedIndex"),

@@ -171,6 +171,15 @@ class PeerRepositoryTest {
     }
 
     @Test
+    void an_index_of_format_1_comes_with_its_signature_file() throws Exception {
+        Files.writeString(published.resolve("index.xml.sig"), "signature");
+        new Node().repository.offer(published, PUBLISHER);
+        Node later = new Node();
+        await().until(() -> !later.trusted.isEmpty());
+        assertThat(Path.of(later.trusted.getFirst().location()).resolve("index.xml.sig")).hasContent("signature");
+    }
+
+    @Test
     void one_that_makes_no_sense_or_that_nobody_has_is_told_and_stops_no_other() throws Exception {
         Node first = new Node();
         Node second = new Node();

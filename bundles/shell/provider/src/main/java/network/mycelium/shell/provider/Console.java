@@ -19,6 +19,7 @@ import network.mycelium.shell.provider.command.OnDemand;
 import network.mycelium.shell.provider.terminal.CommandCompleter;
 import network.mycelium.shell.provider.terminal.ConsoleHistory;
 import network.mycelium.shell.provider.terminal.ConsoleInput;
+import network.mycelium.shell.provider.terminal.HistoryMigration;
 import network.mycelium.shell.provider.terminal.Lines;
 import network.mycelium.shell.provider.terminal.QuickLineReader;
 import org.jline.reader.EndOfFileException;
@@ -60,10 +61,12 @@ final class Console {
         var parser = new DefaultParser();
         parser.setEscapeChars(null);
         Map<String, Object> variables = new HashMap<>();
-        Path history = ConsoleHistory.file(Path.of(context.getProperty("mycelium.home")), user);
+        Path home = Path.of(context.getProperty("mycelium.home"));
+        Path history = ConsoleHistory.file(home, user);
         if (history != null) {
             try {
                 Files.createDirectories(history.getParent());
+                HistoryMigration.run(home, user, history);
                 variables.put(LineReader.HISTORY_FILE, history);
             } catch (IOException e) {
                 System.getLogger(Console.class.getName()).log(Level.WARNING, "no history of lines is kept", e);

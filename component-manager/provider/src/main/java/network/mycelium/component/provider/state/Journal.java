@@ -36,6 +36,7 @@ public final class Journal implements AutoCloseable {
     /// Not a channel: interrupting a thread that writes would close that.
     private RandomAccessFile out;
     private NodeSet last = NodeSet.EMPTY;
+    private boolean lastIsFormat1;
     private String refusal = "";
 
     private Journal(Path file) {
@@ -103,7 +104,10 @@ public final class Journal implements AutoCloseable {
         if (damaged > 0) {
             keepDamaged(bytes);
         }
-        if (damaged > 0 || bytes.length == 0) {
+        if (lastIsFormat1) {
+            last = JournalMigration.migrate(file, bytes, last);
+        }
+        if (damaged > 0 || bytes.length == 0 || lastIsFormat1) {
             replace(last.equals(NodeSet.EMPTY) ? new byte[0] : NodeSetCodec.encode(last));
         } else {
             out = new RandomAccessFile(file.toFile(), "rw");
@@ -152,6 +156,7 @@ public final class Journal implements AutoCloseable {
         }
         try {
             last = NodeSetCodec.decode(content);
+            lastIsFormat1 = content[0] == NodeSetCodec.FORMAT_WITHOUT_REJECTED;
         } catch (NodeSetCodec.UnknownFormatException e) {
             throw unknown(e.getMessage());
         } catch (IOException e) {

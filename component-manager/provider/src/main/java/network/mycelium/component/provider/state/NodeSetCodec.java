@@ -26,6 +26,7 @@ import org.osgi.framework.Version;
 public final class NodeSetCodec {
     private static final int FORMAT = 3;
     private static final int FORMAT_WITHOUT_LINKS = 2;
+    static final int FORMAT_WITHOUT_REJECTED = 1;
 
     private NodeSetCodec() {}
 
@@ -131,7 +132,7 @@ public final class NodeSetCodec {
     static NodeSet decode(byte[] bytes) throws IOException {
         try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
-            if (format != FORMAT && format != FORMAT_WITHOUT_LINKS) {
+            if (format != FORMAT && format != FORMAT_WITHOUT_LINKS && format != FORMAT_WITHOUT_REJECTED) {
                 throw new UnknownFormatException(format);
             }
             long generation = in.readLong();
@@ -166,7 +167,7 @@ public final class NodeSetCodec {
                 bundles.put(b.sha256(), b);
             }
             Map<String, Rejected> rejected = new TreeMap<>();
-            for (int i = count(in); i > 0; i--) {
+            for (int i = format == FORMAT_WITHOUT_REJECTED ? 0 : count(in); i > 0; i--) {
                 var r = new Rejected(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readLong());
                 Version.parseVersion(r.version());
                 rejected.put(r.sha256(), r);

@@ -18,12 +18,18 @@ import network.mycelium.repository.provider.trust.Ed25519;
 /// @param document as the publisher signed it
 /// @param expires [Instant#MAX] where it does not; of an index that is not signed too
 /// @param signature empty where there is none
-public record SignedIndex(byte[] document, Instant expires, byte[] signature) {
+/// @param format1 whether it is a [DetachedSignature], which covers the document alone and never expires
+public record SignedIndex(byte[] document, Instant expires, byte[] signature, boolean format1) {
+    private static final String FORMAT1_CONTEXT = "mycelium-index-v1\n";
     static final String CONTEXT = "mycelium-index-v2\n";
     private static final String NEVER = "never";
     private static final int MAX_LINE = 256;
-    private static final Pattern LINE =
-            Pattern.compile("<!-- mycelium-index-v2 ([0-9TZ:.+-]{1,40}|never) ([A-Za-z0-9+/=]{1,128}) -->\n");
+    private static final Pattern LINE = Pattern.compile(
+            "<!-- mycelium-index-v(?:2|1(?= never)) ([0-9TZ:.+-]{1,40}|never) ([A-Za-z0-9+/=]{1,128}) -->\n");
+
+    public SignedIndex(byte[] document, Instant expires, byte[] signature) {
+        this(document, expires, signature, false);
+    }
 
     public static SignedIndex parse(byte[] file) {
         int start = file.length - 1;
@@ -41,8 +47,10 @@ public record SignedIndex(byte[] document, Instant expires, byte[] signature) {
             // One way to write it, so that each change of a byte is a change.
             boolean exact = text(expires).equals(line.group(1))
                     && Base64.getEncoder().encodeToString(signature).equals(line.group(2));
+            // A document of format 1 does not end in a line feed.
+            boolean format1 = start > 0 && line.group().contains("-v1 ");
             return exact
-                    ? new SignedIndex(Arrays.copyOf(file, start), expires, signature)
+                    ? new SignedIndex(Arrays.copyOf(file, format1 ? start - 1 : start), expires, signature, format1)
                     : new SignedIndex(file, Instant.MAX, new byte[0]);
         } catch (DateTimeException | IllegalArgumentException e) {
             // Then it is no signature, and the index counts as unsigned.
@@ -68,7 +76,9 @@ public record SignedIndex(byte[] document, Instant expires, byte[] signature) {
     }
 
     public boolean isBy(String publisher) {
-        return Ed25519.verify(publisher, CONTEXT, statement(text(expires), document), signature);
+        return format1
+                ? Ed25519.verify(publisher, FORMAT1_CONTEXT, document, signature)
+                : Ed25519.verify(publisher, CONTEXT, statement(text(expires), document), signature);
     }
 
     private static String text(Instant expires) {

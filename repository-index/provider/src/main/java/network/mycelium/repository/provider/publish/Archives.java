@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.provider.cache.VerifiedStream;
 import network.mycelium.repository.provider.index.BundleInspector;
+import network.mycelium.repository.provider.index.DetachedSignature;
 import network.mycelium.repository.provider.index.IndexDocument;
 import network.mycelium.repository.provider.index.IndexLimits;
 import network.mycelium.repository.provider.index.IndexReader;
@@ -63,7 +65,7 @@ final class Archives {
 
     static Path read(Path archive, String publisher, Path into) throws RepositoryException {
         try (var zip = new ZipFile(archive.toFile())) {
-            byte[] index = entry(zip, IndexDocument.FILE);
+            byte[] index = DetachedSignature.attach(entry(zip, IndexDocument.FILE), () -> detachedSignature(zip));
             SignedIndex signed = SignedIndex.parse(index);
             if (!signed.isBy(publisher)) {
                 throw new RepositoryException(
@@ -193,6 +195,15 @@ final class Archives {
         try (InputStream in = zip.getInputStream(present(zip, name))) {
             return BundleInspector.readBounded(in, IndexLimits.INDEX_BYTES, name);
         }
+    }
+
+    private static InputStream detachedSignature(ZipFile zip) throws IOException {
+        String name = IndexDocument.FILE + DetachedSignature.SUFFIX;
+        ZipEntry entry = zip.getEntry(name);
+        if (entry == null) {
+            throw new NoSuchFileException(name);
+        }
+        return zip.getInputStream(entry);
     }
 
     private static ZipEntry present(ZipFile zip, String name) throws IOException {

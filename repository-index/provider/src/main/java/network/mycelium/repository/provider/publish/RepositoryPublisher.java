@@ -29,6 +29,7 @@ import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.SourceConverter.BundleFile;
 import network.mycelium.repository.provider.cache.VerifiedStream;
 import network.mycelium.repository.provider.index.BundleInspector;
+import network.mycelium.repository.provider.index.DetachedSignature;
 import network.mycelium.repository.provider.index.IndexDocument;
 import network.mycelium.repository.provider.index.IndexLimits;
 import network.mycelium.repository.provider.index.IndexReader;
@@ -156,9 +157,11 @@ public final class RepositoryPublisher implements Publisher {
         all.sort(Comparator.comparing((IndexedResource r) -> r.ref().symbolicName())
                 .thenComparing(r -> Version.parseVersion(r.ref().version())));
         Path index = repository.resolve(IndexDocument.FILE);
-        // Where nothing is new, the same document is signed for longer.
-        byte[] document = bundles.isEmpty()
-                ? SignedIndex.parse(Files.readAllBytes(index)).document()
+        // Where nothing is new, the same document is signed for longer. One of format 1 gets the next number, so that
+        // nobody can replay its signature, which never expires.
+        SignedIndex present = bundles.isEmpty() ? SignedIndex.parse(DetachedSignature.read(index)) : null;
+        byte[] document = present != null && !present.format1()
+                ? present.document()
                 : IndexWriter.write(old.name(), old.sequence() + 1, all);
         try {
             AtomicFiles.write(index, SignedIndex.sign(document, expires, signer));
@@ -251,7 +254,7 @@ public final class RepositoryPublisher implements Publisher {
 
     static IndexDocument readSigned(Path repository, String publisher) throws RepositoryException {
         try {
-            SignedIndex signed = SignedIndex.parse(Files.readAllBytes(repository.resolve(IndexDocument.FILE)));
+            SignedIndex signed = SignedIndex.parse(DetachedSignature.read(repository.resolve(IndexDocument.FILE)));
             if (!signed.isBy(publisher)) {
                 throw new RepositoryException(
                         Kind.UNTRUSTED, "The index in %s is not signed by %s.".formatted(repository, publisher));
@@ -310,6 +313,9 @@ public final class RepositoryPublisher implements Publisher {
             }
         }
         List<String> files = new ArrayList<>(List.of(IndexDocument.FILE));
+        if (Files.exists(repository.resolve(IndexDocument.FILE + DetachedSignature.SUFFIX))) {
+            files.add(IndexDocument.FILE + DetachedSignature.SUFFIX);
+        }
         readSigned(repository, publisher).resources().forEach(r -> files.add(file(r.ref())));
         Archives.write(repository, files, archive);
     }

@@ -3,6 +3,7 @@ package network.mycelium.repository.provider.source;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.provider.index.CompactIndex;
 import network.mycelium.repository.provider.index.CompactIndexWriter;
+import network.mycelium.repository.provider.index.DetachedSignature;
 import network.mycelium.repository.provider.index.IndexReader;
 import network.mycelium.repository.provider.index.SignedIndex;
 import network.mycelium.repository.provider.trust.TrustedSource;
@@ -45,8 +47,12 @@ public final class IndexFetcher {
     /// From the source itself.
     public Fetched fetch(TrustedSource source) throws RepositoryException {
         try {
-            byte[] file = loader.read(source.location());
-            return check(source, source.publisher().isPresent() ? file : loader.withReferrals(source.location(), file));
+            URI location = source.location();
+            return check(
+                    source,
+                    source.publisher().isPresent()
+                            ? loader.readSigned(location)
+                            : loader.withReferrals(location, loader.read(location)));
         } catch (IOException e) {
             throw new RepositoryException(
                     Kind.UNAVAILABLE, "The index at %s cannot be read: %s.".formatted(source.location(), e), e);
@@ -56,7 +62,7 @@ public final class IndexFetcher {
     /// The last copy that was accepted, verified again.
     Fetched copy(TrustedSource source) throws RepositoryException {
         try {
-            return check(source, Files.readAllBytes(copyOf(source)));
+            return check(source, DetachedSignature.read(copyOf(source)));
         } catch (IOException e) {
             throw new RepositoryException(
                     Kind.UNAVAILABLE,
@@ -84,7 +90,7 @@ public final class IndexFetcher {
     /// Deletes what is kept of a source.
     void forget(TrustedSource source) throws IOException {
         Path copy = copyOf(source);
-        for (Path file : List.of(compactOf(copy), copy)) {
+        for (Path file : List.of(compactOf(copy), DetachedSignature.fileOf(copy), copy)) {
             AtomicFiles.delete(file);
         }
     }
@@ -148,7 +154,7 @@ public final class IndexFetcher {
         if (signed.signature().length == 0) {
             throw new RepositoryException(
                     Kind.INVALID,
-                    "The index at %s is refused: its last line is no signature. Its publisher must publish it with this version of the node; an index.xml.sig beside it is of one that is no longer read."
+                    "The index at %s is refused: its last line is no signature, and there is no valid index.xml.sig beside it. Its publisher signs it with `repo publish`."
                             .formatted(source.location()));
         }
         if (!signed.isBy(source.publisher().orElseThrow())) {

@@ -16,6 +16,7 @@ import java.util.zip.GZIPInputStream;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.provider.index.BundleInspector;
+import network.mycelium.repository.provider.index.DetachedSignature;
 import network.mycelium.repository.provider.index.IndexDocument;
 import network.mycelium.repository.provider.index.IndexDocument.Referral;
 import network.mycelium.repository.provider.index.IndexLimits;
@@ -51,6 +52,12 @@ public final class IndexLoader {
                 throw missing;
             }
         }
+    }
+
+    /// As [#read], with the signature of an index of format 1 attached.
+    public byte[] readSigned(URI location) throws IOException {
+        URI signature = URI.create(IndexDocument.fileOf(location) + DetachedSignature.SUFFIX);
+        return DetachedSignature.attach(read(location), () -> reader.open(signature));
     }
 
     private byte[] readFile(URI file) throws IOException {

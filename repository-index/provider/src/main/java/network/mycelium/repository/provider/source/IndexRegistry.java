@@ -74,6 +74,7 @@ public final class IndexRegistry implements RepositoryIndex {
 
     IndexRegistry(Path home, Optional<Path> dist, InstantSource clock) throws IOException {
         this.sources = new TrustedSources(home.resolve("state/sources"), builtIn(dist));
+        ArchiveMigration.run(home, sources);
         this.fetcher = new IndexFetcher(new UrlReader(), home.resolve("cache/indexes"));
         this.clock = clock;
     }

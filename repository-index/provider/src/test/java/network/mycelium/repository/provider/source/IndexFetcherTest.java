@@ -145,10 +145,10 @@ class IndexFetcherTest {
     }
 
     @Test
-    void an_index_with_its_signature_in_another_file_is_refused_with_what_to_do() throws Exception {
+    void an_index_without_a_signature_is_refused_with_what_to_do() throws Exception {
         Path index = repository.resolve(IndexDocument.FILE);
         Files.write(index, SignedIndex.parse(Files.readAllBytes(index)).document());
-        assertThatThrownBy(() -> fetcher.fetch(source)).hasMessageContaining("must publish it with this version");
+        assertThatThrownBy(() -> fetcher.fetch(source)).hasMessageContaining("signs it with `repo publish`");
     }
 
     /// A reader has the index with its own signature at every moment of a publication.

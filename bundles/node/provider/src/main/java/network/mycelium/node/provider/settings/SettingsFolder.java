@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.text.TextFile;
 
@@ -27,7 +26,6 @@ final class SettingsFolder {
     static final int MAX_FILE_BYTES = 1 << 18;
     private static final String SUFFIX = ".conf";
     private static final Pattern PID = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.~-]{0,199}");
-    private static final int OLD_DEPTH = 8;
 
     private final Path folder;
 
@@ -71,8 +69,8 @@ final class SettingsFolder {
     Map<String, SettingsFile> read(List<SettingProblem> problems) {
         Map<String, SettingsFile> read = new TreeMap<>();
         try {
+            migrate(problems);
             read(read, problems);
-            old(problems);
         } catch (IOException | UncheckedIOException e) {
             problems.add(new SettingProblem("", "config/", 0, "it cannot be read: " + e, false));
         }
@@ -107,27 +105,12 @@ final class SettingsFolder {
         }
     }
 
-    /// Felix's own format, which the node had before.
-    private void old(List<SettingProblem> problems) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (Stream<Path> all = Files.find(
-                folder,
-                OLD_DEPTH,
-                (file, seen) -> seen.isRegularFile() && file.toString().endsWith(".config"))) {
-            for (Path file : all.sorted().limit(MAX_FILES).toList()) {
-                String name = folder.relativize(file).toString();
-                String pid =
-                        name.substring(0, name.length() - ".config".length()).replace('/', '.');
-                problems.add(new SettingProblem(
-                        pid,
-                        "config/" + name,
-                        0,
-                        "it is of an old format and ignored; write its settings as key = value into %s and remove it"
-                                .formatted(name(pid)),
-                        false));
-            }
+    /// A directory that cannot be searched does not keep the current files from being read.
+    private void migrate(List<SettingProblem> problems) {
+        try {
+            SettingsMigration.run(folder, this, problems);
+        } catch (IOException | UncheckedIOException e) {
+            problems.add(new SettingProblem("", "config/", 0, "it cannot be searched for old files: " + e, false));
         }
     }
 

@@ -104,13 +104,13 @@ class SettingsTest {
     }
 
     @Test
-    void a_file_in_the_old_format_is_refused_with_the_way_out() throws Exception {
+    void a_file_in_the_old_format_is_converted_and_takes_effect() throws Exception {
         Files.createDirectories(node.file("test"));
         node.write("test/known.config", "service.pid=\"test.known\"\nport=I\"5\"\n");
-        assertThat(node.problems())
-                .containsExactly("config/test/known.config: it is of an old format and ignored; write its settings as"
-                        + " key = value into config/test.known.conf and remove it");
-        assertThat(held("test.known")).isNull();
+        try (var again = new SettingsFixture(home)) {
+            assertThat(again.kept.get("test.known").get("port")).isEqualTo(5);
+            assertThat(again.problems()).isEmpty();
+        }
     }
 
     @Test
