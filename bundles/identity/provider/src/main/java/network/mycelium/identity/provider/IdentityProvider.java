@@ -7,10 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.Charters;
@@ -29,6 +32,7 @@ import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.wire.Key;
+import network.mycelium.identity.provider.charters.RequestedThreshold;
 import network.mycelium.identity.provider.command.NetworkPlace;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
 import network.mycelium.identity.provider.health.MembershipMonitor;
@@ -40,6 +44,8 @@ import network.mycelium.identity.provider.membership.NewNetwork;
 import network.mycelium.identity.provider.membership.ShownTicket;
 import network.mycelium.identity.provider.membership.Ticket;
 import network.mycelium.identity.provider.statements.StatementProof;
+import network.mycelium.identity.provider.upgrade.Format1Genesis;
+import network.mycelium.identity.provider.upgrade.PendingUpgrade;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.Admission;
 import network.mycelium.libp2p.Connection;
@@ -50,7 +56,9 @@ import network.mycelium.libp2p.NodeKeys;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PubSub;
 import network.mycelium.libp2p.Sealing;
+import network.mycelium.node.health.HealthCheck;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -104,6 +112,12 @@ public final class IdentityProvider implements NetworkIdentity {
     volatile QuorumEngine engine;
 
     private volatile Timing timing = Timing.DEFAULT;
+    /// While the network is of format 1. Guarded by this.
+    private PendingUpgrade pending;
+
+    /// Makes services of it, and returns what takes them back.
+    Function<PendingUpgrade, Runnable> pendingRegistry = _ -> () -> {};
+
     private boolean closed;
     private Runnable registered = () -> {};
 
@@ -140,6 +154,9 @@ public final class IdentityProvider implements NetworkIdentity {
                         admission.unregister();
                     };
                 });
+        String[] types = {Admission.class.getName(), HealthCheck.class.getName(), PendingUpgrade.class.getName()};
+        var properties = FrameworkUtil.asDictionary(Map.of("mycelium.network.format", 1));
+        pendingRegistry = upgrade -> context.registerService(types, upgrade, properties)::unregister;
     }
 
     /// Who comes with the services of a member asks for this one, so this one must be there first.
@@ -166,9 +183,24 @@ public final class IdentityProvider implements NetworkIdentity {
 
     /// Goes on as the member that this node was.
     synchronized void resume() throws IOException {
-        if (!closed && Files.exists(folder.resolve(Membership.GENESIS))) {
+        if (!closed && Format1Genesis.isIn(folder.resolve(Membership.GENESIS))) {
+            var hints = Membership.issuer(folder.resolve(Membership.ISSUER));
+            pending = new PendingUpgrade(folder, host, envelopes, clock, hints, this::upgrade);
+            pending.start();
+            registered = pendingRegistry.apply(pending);
+        } else if (!closed && Files.exists(folder.resolve(Membership.GENESIS))) {
             begin();
         }
+    }
+
+    private synchronized void upgrade(PendingUpgrade from, PendingUpgrade.Replacement replacement)
+            throws IOException, IdentityException {
+        if (pending != from) {
+            throw new IdentityException(Kind.STATE, "This node has upgraded or left its network meanwhile.");
+        }
+        replacement.run();
+        stop();
+        begin();
     }
 
     IdentityProvider(
@@ -242,6 +274,25 @@ public final class IdentityProvider implements NetworkIdentity {
         } catch (IOException e) {
             throw storage(e);
         }
+    }
+
+    @Override
+    public synchronized Founding init(String name, boolean recovery, int threshold) throws IdentityException {
+        byte[] body;
+        try {
+            body = RequestedThreshold.body(threshold);
+        } catch (IllegalArgumentException e) {
+            throw new IdentityException(Kind.INVALID, e.getMessage() + ".", e);
+        }
+        Founding founding = init(name, recovery);
+        try {
+            membership.statements().publish(RequestedThreshold.REGISTER, body, ChronoUnit.CENTURIES.getDuration(), "say");
+        } catch (IdentityException e) {
+            // Nobody has seen the recovery codes.
+            end();
+            throw e;
+        }
+        return founding;
     }
 
     /// Whole or not at all: a network whose codes nobody has seen could never be amended.
@@ -562,6 +613,10 @@ public final class IdentityProvider implements NetworkIdentity {
     private void stop() {
         registered.run();
         registered = () -> {};
+        if (pending != null) {
+            pending.close();
+            pending = null;
+        }
         if (membership != null) {
             membership.close();
             membership = null;

@@ -59,6 +59,7 @@ import network.mycelium.identity.provider.sealed.ContentKeys;
 import network.mycelium.identity.provider.sealed.SealedDocuments;
 import network.mycelium.identity.provider.statements.NetworkStatements;
 import network.mycelium.identity.provider.statements.QuorumDocuments;
+import network.mycelium.identity.provider.upgrade.Succession;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Envelopes;
@@ -87,6 +88,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
 
     private static final Duration MAX_TICKET_LIFE = Duration.ofDays(365);
 
+    private final Path folder;
     private final Network network;
     private final Host host;
     private final Envelopes envelopes;
@@ -131,6 +133,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
             Supplier<QuorumEngine> engines)
             throws IOException {
         Document<Genesis> genesis = genesis(folder);
+        this.folder = folder;
         this.network = network(genesis);
         this.host = host;
         this.envelopes = envelopes;
@@ -182,13 +185,16 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
     }
 
     static Network network(Document<Genesis> genesis) {
+        var first = genesis.content().charter().content();
         return new Network(
                 genesis.hash().toString(),
                 genesis.content().name(),
-                Instant.ofEpochMilli(genesis.content().created()));
+                Instant.ofEpochMilli(genesis.content().created()),
+                first.operators().stream().map(o -> NodeSigner.peer(o.key())).toList(),
+                first.needed("directive"));
     }
 
-    private static Map<PeerId, List<Multiaddr>> issuer(Path file) throws IOException {
+    static Map<PeerId, List<Multiaddr>> issuer(Path file) throws IOException {
         Map<PeerId, List<Multiaddr>> found = new HashMap<>();
         if (Files.exists(file)) {
             for (String line : new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
@@ -222,6 +228,15 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
                 proof.isOver(stream.connection());
             }
         }));
+        if (Succession.isIn(folder)) {
+            offers.add(host.handle(Succession.PROTOCOL, stream -> {
+                try {
+                    new Succession(folder, documents).handle(stream);
+                } finally {
+                    proof.isOver(stream.connection());
+                }
+            }));
+        }
         offers.add(host.handle(StatementExchange.PROTOCOL, exchange));
         offers.add(host.handle(AuditCheck.PROTOCOL, check));
         offers.add(host.handle(ContentKeys.PROTOCOL, contentKeys));
@@ -395,11 +410,6 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
                 || invitation.life().compareTo(MAX_TICKET_LIFE) > 0) {
             throw new IdentityException(
                     Kind.INVALID, "A ticket is good for one use or more, and for some time, a year at most.");
-        }
-        if (invitation.access() == Access.FULL) {
-            throw new IdentityException(
-                    Kind.INVALID,
-                    "No ticket makes an operator: invite with less access, then `network charter add NAME`.");
         }
         Instant now = clock.instant();
         CertificateTerms terms = terms(invitation);

@@ -106,8 +106,10 @@ class MembershipTest extends TestNodes {
         TestNode third = node();
         third.identity.join(operator.invite(1), "third");
         await().until(() -> founder.identity.member(third.swarm.id()).isPresent());
-        assertRefused(Kind.INVALID, () -> operator.invite(1, Access.FULL));
-        assertRefused(Kind.INVALID, () -> founder.invite(1, Access.FULL));
+        TestNode candidate = joined(founder, "candidate", Access.FULL);
+        assertThat(founder.identity.member(candidate.swarm.id()).orElseThrow().access())
+                .isEqualTo(Access.STANDARD);
+        assertRefused(Kind.DENIED, () -> candidate.invite(1));
     }
 
     @Test

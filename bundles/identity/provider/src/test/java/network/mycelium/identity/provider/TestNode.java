@@ -18,6 +18,7 @@ import network.mycelium.identity.Quorum;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.provider.health.MembershipMonitor;
+import network.mycelium.identity.provider.upgrade.PendingUpgrade;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.NodeKeys;
@@ -51,6 +52,9 @@ final class TestNode implements AutoCloseable {
     volatile MemberDecisions decisions;
     volatile SealedStatements sealed;
     volatile MembershipMonitor monitor;
+
+    /// If the network was of format 1 at boot.
+    PendingUpgrade pending;
 
     TestNode(Path folder) throws IOException {
         this(folder, Duration.ZERO);
@@ -105,6 +109,12 @@ final class TestNode implements AutoCloseable {
                         statements = null;
                     };
                 });
+        pending = null;
+        identity.pendingRegistry = upgrade -> {
+            pending = upgrade;
+            swarm.admissions().add(upgrade);
+            return () -> swarm.admissions().remove(upgrade);
+        };
         identity.resume();
     }
 

@@ -47,7 +47,7 @@ public record Genesis(String name, long created, Document<Charter> charter, byte
                     format = Fields.uint32(in);
                     Fields.require(
                             format == FORMAT,
-                            "this network is of format %d, and this version reads format %d alone: found it anew"
+                            "this network is of format %d, and this version joins format %d alone: see docs/upgrade.md"
                                     .formatted(format, FORMAT));
                 }
                 case 2 -> name = in.text();

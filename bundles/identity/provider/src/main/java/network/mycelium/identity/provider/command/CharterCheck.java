@@ -7,6 +7,7 @@ import java.util.List;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Charters.Charter;
 import network.mycelium.identity.Presence;
+import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.service.component.annotations.Activate;
@@ -35,6 +36,9 @@ public final class CharterCheck implements HealthCheck {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Host host;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile Statements statements;
 
     @Activate
     public CharterCheck() {
@@ -66,6 +70,7 @@ public final class CharterCheck implements HealthCheck {
                             alarm, "look at `network charter log`, and docs/operators.md for what it means")));
             keys(charter, holders, problems);
             codes(office, charter, problems);
+            problems.addAll(OperatorCandidates.problems(office, statements));
         }
         return new Finding(
                 "version %d, %d of %d keys sign the next one"

@@ -20,6 +20,7 @@ import network.mycelium.identity.NetworkIdentity.Invitation;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
+import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.provider.seed.Place;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.Host;
@@ -68,11 +69,11 @@ public final class MembershipCommands implements CommandGroup {
         return List.of(
                 Command.of(
                                 "init",
-                                "NAME | --network-name NAME [--recovery-file FILE | --no-recovery]",
+                                "NAME | --network-name NAME [--recovery-file FILE | --no-recovery] [--threshold N]",
                                 "Make a network with this node as its founder",
                                 0,
                                 1)
-                        .with(List.of("--no-recovery"), List.of("--network-name", "--recovery-file")),
+                        .with(List.of("--no-recovery"), List.of("--network-name", "--recovery-file", "--threshold")),
                 Command.of(
                                 "recover-network",
                                 "GENESIS-FILE ADDRESS --code FILE [--name NAME]",
@@ -180,10 +181,17 @@ public final class MembershipCommands implements CommandGroup {
         }
         boolean recovery = !arguments.has("--no-recovery");
         String file = arguments.option("--recovery-file", "");
+        int threshold = arguments.number("--threshold", 1);
+        if (threshold < 1 || threshold > Charter.MAX_KEYHOLDERS) {
+            throw new UsageException("Invalid --threshold %d: expected 1 to %d".formatted(threshold, Charter.MAX_KEYHOLDERS));
+        }
         // Before the network is there, so that its codes do not get lost for a typing error.
         Path codes = file.isEmpty() ? null : NetworkArguments.ownersFile(arguments.path(file));
-        NetworkIdentity.Founding founding = identity.init(name, recovery);
+        NetworkIdentity.Founding founding = arguments.has("--threshold") ? identity.init(name, recovery, threshold) : identity.init(name, recovery);
         Map<String, Object> values = describe(founding.network());
+        if (threshold > 1) {
+            values.put("threshold", "%d; until `network charter add` has named that many operators, all of them sign".formatted(threshold));
+        }
         if (!recovery) {
             values.put("recovery", "none: who gets this node's key has the network, for good");
         } else if (codes != null) {
@@ -203,6 +211,8 @@ public final class MembershipCommands implements CommandGroup {
         values.put("network", network.name());
         values.put("id", network.id());
         values.put("created", network.created().toString());
+        values.put("founders", network.founders().stream().map(PeerId::toString).toList());
+        values.put("signatures needed", network.threshold());
         return values;
     }
 

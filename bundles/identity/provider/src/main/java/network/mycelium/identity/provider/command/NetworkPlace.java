@@ -7,6 +7,7 @@ import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Deed;
+import network.mycelium.identity.provider.upgrade.Format1Genesis;
 import network.mycelium.node.command.CommandRecorder;
 import network.mycelium.node.command.Readiness;
 import org.osgi.framework.BundleContext;
@@ -45,7 +46,7 @@ public final class NetworkPlace implements Readiness, CommandRecorder {
     /// What forgets the network must be there for who cannot take its place in it.
     @Override
     public boolean isNeededBy(String scope, String command) {
-        return scope.equals("network") && !command.equals("leave");
+        return scope.equals("network") && !command.equals("leave") && !command.equals(UpgradeCommands.UPGRADE);
     }
 
     /// A node of no network has none to take.
@@ -56,6 +57,9 @@ public final class NetworkPlace implements Readiness, CommandRecorder {
 
     @Override
     public String problem() {
+        if (Format1Genesis.isIn(genesis)) {
+            return "This node's network is of format 1. Run `network upgrade` on its founder; `node health` has details.";
+        }
         return "This node belongs to a network and has not taken its place there. Retry if it has just started."
                 + " Otherwise `node log --level ERROR` tells why;"
                 + " `network leave` forgets the network.";

@@ -26,6 +26,7 @@ import network.mycelium.identity.core.store.Sender;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.exchange.CharterExchange;
+import network.mycelium.identity.provider.upgrade.Succession;
 import network.mycelium.identity.provider.view.Rejection;
 import network.mycelium.libp2p.Admission;
 import network.mycelium.libp2p.Connection;
@@ -76,7 +77,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
 
     @Override
     public Set<String> protocols() {
-        return Set.of(PROTOCOL, JoinProtocol.PROTOCOL);
+        return Set.of(PROTOCOL, JoinProtocol.PROTOCOL, Succession.PROTOCOL);
     }
 
     @Override

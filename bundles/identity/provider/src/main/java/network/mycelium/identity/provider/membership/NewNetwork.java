@@ -39,26 +39,29 @@ public record NewNetwork(byte[] genesis, List<String> codes) {
         }
         byte[] nonce = new byte[NONCE];
         new SecureRandom().nextBytes(nonce);
-        Charter charter = first(founder, keys, now.toEpochMilli());
+        Charter charter = charter(List.of(new Operator(FOUNDER, founder, 0)), keys, 1, now.toEpochMilli());
         var genesis = new Genesis(name, now.toEpochMilli(), Document.charter(charter.toBytes()), nonce);
         return new NewNetwork(Document.genesis(genesis.toBytes()).bytes(), codes);
     }
 
-    private static Charter first(Key founder, List<Key> recovery, long made) {
+    /// Version 0 of a charter.
+    ///
+    /// @param signatures how many operators must sign a directive or an order
+    public static Charter charter(List<Operator> operators, List<Key> recovery, int signatures, long made) {
         return new Charter(
                 Optional.empty(),
                 0,
                 Optional.empty(),
                 0,
                 made,
-                List.of(new Operator(FOUNDER, founder, 0)),
+                operators,
                 recovery,
-                (1 + recovery.size()) / 2 + 1,
+                (operators.size() + recovery.size()) / 2 + 1,
                 List.of(
                         new Rule("member", 1, false),
                         new Rule("renewal", 1, false),
-                        new Rule("order", 1, true),
-                        new Rule(Rule.OTHERS, 1, false)),
+                        new Rule("order", signatures, true),
+                        new Rule(Rule.OTHERS, signatures, false)),
                 List.of(),
                 0,
                 List.of(),

@@ -92,6 +92,11 @@ public final class Tickets {
     ///
     /// @throws IdentityException INVALID if it is damaged or forged
     public static Ticket read(Envelopes envelopes, String text) throws IdentityException {
+        if (text.startsWith("mycelium1-")) {
+            throw new IdentityException(
+                    Kind.INVALID,
+                    "That ticket is of format 1 and names no charter. Run `network upgrade` on the founder, then `network invite`.");
+        }
         if (!text.startsWith(PREFIX) || text.length() > MAX_SIZE) {
             throw new IdentityException(
                     Kind.INVALID, "That is no ticket: one begins with %s. Was it copied whole?".formatted(PREFIX));
