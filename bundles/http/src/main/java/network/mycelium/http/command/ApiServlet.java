@@ -106,7 +106,7 @@ public final class ApiServlet extends HttpServlet {
         try (var held = slot.get()) {
             List<String> words = route.reads()
                     ? CommandRoutes.fromQuery(route, request.getParameterMap())
-                    : CommandRoutes.fromBody(route, Bodies.json(request));
+                    : CommandRoutes.fromBody(route, Bodies.json(request, route.bodyLimit()));
             var caller =
                     new CommandRunner.Caller(token.name(), "http token " + token.id(), token.access(), token.signs());
             Answer answer;

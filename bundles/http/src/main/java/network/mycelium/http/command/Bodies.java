@@ -15,6 +15,10 @@ import java.util.concurrent.FutureTask;
 /// Reads what callers send: JSON, of a bounded size, within a bounded time.
 public final class Bodies {
     static final int MAX_BYTES = 64 << 10;
+
+    /// A value of 1 MiB fits even if JSON escapes every byte.
+    static final int MAX_VALUE_BYTES = (6 << 20) + MAX_BYTES;
+
     public static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private Bodies() {}
@@ -36,12 +40,12 @@ public final class Bodies {
 
     /// @return empty if there is none
     /// @throws Refused if it is too large, too slow, or no JSON by its type
-    static String json(HttpServletRequest request) throws IOException {
-        if (request.getContentLengthLong() > MAX_BYTES) {
-            throw tooLarge();
+    static String json(HttpServletRequest request, int limit) throws IOException {
+        if (request.getContentLengthLong() > limit) {
+            throw tooLarge(limit);
         }
         InputStream in = request.getInputStream();
-        byte[] bytes = within(PATIENCE, () -> read(in));
+        byte[] bytes = within(PATIENCE, () -> read(in, limit));
         if (bytes.length > 0 && !isJson(request.getContentType())) {
             throw new Refused(415, "Send the body as application/json, in UTF-8.");
         }
@@ -55,10 +59,10 @@ public final class Bodies {
         }
     }
 
-    private static byte[] read(InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-            throw tooLarge();
+    private static byte[] read(InputStream in, int limit) throws IOException {
+        byte[] bytes = in.readNBytes(limit + 1);
+        if (bytes.length > limit) {
+            throw tooLarge(limit);
         }
         return bytes;
     }
@@ -89,8 +93,7 @@ public final class Bodies {
                 && type.toLowerCase(Locale.ROOT).split(";", 2)[0].strip().equals("application/json");
     }
 
-    private static Refused tooLarge() {
-        return new Refused(
-                413, "The body is larger than %d bytes, which is the limit: send less.".formatted(MAX_BYTES));
+    private static Refused tooLarge(int limit) {
+        return new Refused(413, "The body is larger than %d bytes, which is the limit: send less.".formatted(limit));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandList;
@@ -22,6 +23,8 @@ import network.mycelium.node.command.UsageException;
 final class CommandRoutes {
     /// A positional argument in a query.
     static final String WORD = "word";
+
+    private static final Pattern DATA = Pattern.compile("(?<![\\w=-])DATA\\b");
 
     /// Path of a resource, to the words of its command.
     private final Map<String, String> resources;
@@ -56,6 +59,11 @@ final class CommandRoutes {
         /// Whether it is for callers from outside at all.
         boolean isOffered() {
             return !command.local();
+        }
+
+        /// The largest request body. A command takes a large one if its usage has an argument `DATA`.
+        int bodyLimit() {
+            return DATA.matcher(command.usage()).find() ? Bodies.MAX_VALUE_BYTES : Bodies.MAX_BYTES;
         }
 
         String name() {

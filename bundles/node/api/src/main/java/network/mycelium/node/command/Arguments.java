@@ -25,6 +25,7 @@ public final class Arguments {
     private final Map<String, List<String>> options = new HashMap<>();
     private final InputStream input;
     private final Path directory;
+    private Access access = Access.FULL;
 
     private Arguments(InputStream input, Path directory) {
         this.input = input;
@@ -78,6 +79,19 @@ public final class Arguments {
             throw new UsageException(arguments.words.size() < least ? "Something is missing." : "Too many words.");
         }
         return arguments;
+    }
+
+    /// Sets the caller's access level. The shell does so before it runs the command.
+    ///
+    /// @return these arguments
+    public Arguments givenWith(Access level) {
+        access = level;
+        return this;
+    }
+
+    /// The caller's access level, for a command whose rights depend on its arguments. Full unless it was set.
+    public Access access() {
+        return access;
     }
 
     public boolean has(String option) {

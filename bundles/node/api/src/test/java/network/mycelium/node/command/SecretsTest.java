@@ -51,4 +51,20 @@ class SecretsTest {
                 .allMatch(SecretNames::isSecret);
         assertThat(List.of("listen", "url", "keys", "path", "max.connections")).noneMatch(SecretNames::isSecret);
     }
+
+    @Test
+    void values_for_the_store_are_replaced_by_their_length() {
+        assertThat(Secrets.hide(List.of("spore:put", "--if", "7", "db/login", "it's \"two\" words", "--json")))
+                .isEqualTo("spore:put --if 7 db/login <16 bytes> --json");
+        assertThat(Secrets.hide(List.of("spore", "put", "--", "a", "--b"))).isEqualTo("spore put -- a <3 bytes>");
+        assertThat(Secrets.hide(List.of("spore:put", "a", "x".repeat(1 << 20))))
+                .isEqualTo("spore:put a <1048576 bytes>");
+        assertThat(Secrets.hide(List.of("spore:txn", "{\"then\": []}"))).isEqualTo("spore:txn <12 bytes>");
+        assertThat(Secrets.hide(List.of("spore:put", "a", "--file", "/b"))).isEqualTo("spore:put a --file /b");
+        assertThat(Secrets.hide(List.of("network:on", "oak", "spore put a hunter2")))
+                .startsWith("network:on oak 'spore put a <")
+                .doesNotContain("hunter2");
+        assertThat(Secrets.hide("spore put a 'b c' ; node stop\nspore:put d " + "e".repeat(100_000)))
+                .isEqualTo("spore put a <5 bytes> ; node stop\nspore:put d <100000 bytes>");
+    }
 }

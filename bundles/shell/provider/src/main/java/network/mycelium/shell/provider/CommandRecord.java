@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandRecorder;
 import network.mycelium.node.command.Secrets;
@@ -76,7 +77,8 @@ final class CommandRecord {
     }
 
     private static String text(KnownCommand command, List<String> arguments) {
-        return arguments.isEmpty() ? command.name() : command.name() + " " + Secrets.hide(arguments);
+        return Secrets.hide(
+                Stream.concat(Stream.of(command.name()), arguments.stream()).toList());
     }
 
     private void note(User user, String text, String outcome) throws IOException {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandRecorder;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Secrets;
@@ -321,6 +322,11 @@ public final class GogoShell implements Shell {
 
         ScriptHost(User user) {
             this.user = user;
+        }
+
+        @Override
+        public Access access() {
+            return user.access();
         }
 
         @Override

@@ -256,7 +256,7 @@ public final class CommandGroups {
                 command.valued(),
                 process == null ? session.getKeyboard() : process.in(),
                 session.currentDir());
-        Object result = group.run(command.name(), arguments, out);
+        Object result = group.run(command.name(), arguments.givenWith(ScriptSession.access(session)), out);
         if (result != null && arguments.has("--json")) {
             Pieces.write(out, result);
         } else if (result != null && !result.toString().isEmpty()) {

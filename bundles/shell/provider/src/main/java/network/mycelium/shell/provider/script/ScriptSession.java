@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
+import network.mycelium.node.command.Access;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
@@ -28,6 +29,9 @@ public final class ScriptSession implements AutoCloseable {
 
     /// What a script needs of the shell that runs it.
     public interface Host {
+        /// The access level of the session's user.
+        Access access();
+
         boolean isCommand(String scope, String name);
 
         /// Runs one of the node's own commands with the checks and the audit record of a direct call.
@@ -77,6 +81,11 @@ public final class ScriptSession implements AutoCloseable {
                 ? self.host.call(
                         command, arguments.stream().map(String::valueOf).toList(), work)
                 : work.call();
+    }
+
+    /// The access level of a session's user. A session that another bundle made is as trusted as that bundle.
+    public static Access access(CommandSession session) {
+        return session.get(SELF) instanceof ScriptSession self ? self.host.access() : Access.FULL;
     }
 
     static void changeDirectory(CommandSession session, Path directory) {
