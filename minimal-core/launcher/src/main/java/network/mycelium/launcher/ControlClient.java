@@ -43,7 +43,7 @@ final class ControlClient {
     private static final int DIRECTORY = -2;
     static final int INPUT = 4;
     static final int SIZE = 5;
-    private static final int MAX_FRAME = 1 << 20;
+    static final int MAX_FRAME = 1 << 20;
     /// Options that take a file.
     private static final Pattern FILE = Pattern.compile("--(([a-z-]+-)?file|seed-spore)");
 
@@ -55,6 +55,10 @@ final class ControlClient {
     private ControlClient() {}
 
     static int run(Path home, List<String> given) throws LaunchException, IOException {
+        Optional<LockedProgram> locked = LockedProgram.of(given);
+        if (locked.isPresent()) {
+            return locked.get().run(home);
+        }
         List<String> words = fromHere(given);
         Optional<ProcessHandle> stopped = StoppedNode.by(words, home);
         Answer answer = exchange(home, words);
@@ -160,7 +164,7 @@ final class ControlClient {
     }
 
     /// Connects to the node and sends it the working directory, if it accepts one.
-    private static SocketChannel open(Path home, Duration patience) throws LaunchException, IOException {
+    static SocketChannel open(Path home, Duration patience) throws LaunchException, IOException {
         SocketChannel channel = NodeFinder.find(home, patience, () -> connect(home));
         try {
             var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
@@ -193,7 +197,7 @@ final class ControlClient {
         }
     }
 
-    private static void send(DataOutputStream out, List<String> words) throws IOException {
+    static void send(DataOutputStream out, List<String> words) throws IOException {
         out.writeInt(words.size());
         for (String word : words) {
             writeWord(out, word);
@@ -222,7 +226,7 @@ final class ControlClient {
         });
     }
 
-    private static void sendInput(DataOutputStream out, byte[] buffer, int length) throws IOException {
+    static void sendInput(DataOutputStream out, byte[] buffer, int length) throws IOException {
         synchronized (out) {
             out.writeByte(INPUT);
             out.writeInt(length);
