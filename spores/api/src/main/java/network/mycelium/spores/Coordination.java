@@ -64,6 +64,24 @@ public interface Coordination {
         return commit(Transaction.of(new Put(key, value, false))).revision();
     }
 
+    /// Sets a key that is deleted after a time, unless it is written again before.
+    ///
+    /// @return the revision of the new value
+    default long put(String key, byte[] value, Duration timeToLive) throws CoordinationException {
+        return commit(Transaction.of(new Put(key, value, false), expiry(key, timeToLive)))
+                .revision();
+    }
+
+    /// The operation that gives a key a time to live, from now on by the leader's clock. Add it to the transaction
+    /// that puts the key. The key is deleted about a second after that time, or once the group has a leader again.
+    ///
+    /// @param timeToLive 1 s to 100 years
+    /// @throws CoordinationException INVALID while a member of the group runs a version without this feature
+    default Transaction.Operation expiry(String key, Duration timeToLive) throws CoordinationException {
+        throw new CoordinationException(
+                CoordinationException.Kind.INVALID, "this provider has no keys with a time to live");
+    }
+
     /// Sets a key if nobody did meanwhile.
     ///
     /// @param modified the revision of the value that was seen; 0 if there was none

@@ -25,6 +25,7 @@ public interface Lock extends AutoCloseable {
     void close();
 
     /// The keys of all who hold a lock or wait for it. Watch them to follow an election.
+    /// The range also has the locks with longer names, and ordinary keys: [Coordination#holder] tells them apart.
     static Range range(String name) {
         return Range.prefix(name + "/");
     }

@@ -2,7 +2,7 @@
 /// alike, with transactions and watches. A [Session][network.mycelium.spores.Session] has keys that end with it, locks
 /// and elections.
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 package network.mycelium.spores;
 
 import org.osgi.annotation.bundle.Export;

@@ -33,7 +33,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class RebuildCommand implements CommandGroup {
     private static final int LONGEST = 64 << 10;
     private static final String SPORES = "spores";
-    private static final List<String> FORCE = List.of("spore", "force");
+    private static final List<String> FORCE = List.of("spore", "force", "--yes");
     /// The component may have to be fetched, and learns a few seconds later than others that members are gone.
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -180,8 +180,14 @@ public final class RebuildCommand implements CommandGroup {
         var caller = new CommandRunner.Caller("network rebuild", "", Access.FULL, true);
         var limits = new CommandRunner.Limits(PATIENCE, LONGEST);
         long end = System.nanoTime() + PATIENCE.toNanos();
+        List<String> words = new ArrayList<>(FORCE);
         while (true) {
-            CommandRunner.Answer answer = runner.run(FORCE, caller, limits);
+            CommandRunner.Answer answer = runner.run(words, caller, limits);
+            // The operator has named all members that are lost, so no data is waited for.
+            if (answer.error().contains("--empty") && !words.contains("--empty")) {
+                words.add("--empty");
+                continue;
+            }
             if (answer.exit() == 0 || System.nanoTime() - end > 0) {
                 return answer.exit() == 0 ? "done" : answer.error();
             }

@@ -102,6 +102,15 @@ final class EntryLog {
         beforeIndex = index;
     }
 
+    /// Drops entries from the front, up to an index at most, until the log takes no more than so many bytes.
+    void shrink(long most, long index) {
+        long last = beforeIndex;
+        for (long left = bytes; left > most && last < index; ) {
+            left -= get(++last).size();
+        }
+        dropUpTo(last);
+    }
+
     /// Begins after a snapshot. What follows it stays if the entry of the snapshot is here.
     void restore(Snapshot snapshot) {
         if (term(snapshot.index()) == snapshot.term()) {

@@ -42,8 +42,11 @@ final class Follower implements Role {
         }
         if (replica.mayStand()) {
             replica.stand(true, false);
-        } else {
+        } else if (leader.isEmpty()) {
             restartTimer();
+        } else {
+            // A learner cannot stand, but must not report a leader that it no longer hears.
+            replica.follow(replica.term(), "");
         }
     }
 
@@ -65,10 +68,7 @@ final class Follower implements Role {
         switch (message) {
             case Heartbeat heartbeat -> {
                 hear();
-                replica.commit(heartbeat.commit());
-                if (heartbeat.round() > 0) {
-                    answer(from, new HeartbeatResponse(replica.term(), heartbeat.round()));
-                }
+                heartbeat(from, heartbeat);
             }
             case Append append -> {
                 hear();
@@ -84,6 +84,23 @@ final class Follower implements Role {
                 }
             }
             default -> {}
+        }
+    }
+
+    /// A disk that was rolled back has less than the leader believes, and may have other entries in their place.
+    private void heartbeat(String from, Heartbeat heartbeat) {
+        // Only a log that ends in this term is certain to be a prefix of the leader's.
+        if (replica.log.lastTerm() == replica.term()) {
+            replica.commit(heartbeat.commit());
+        }
+        // It may have forgotten its vote of this term, too, and must not give a second one.
+        if (heartbeat.commit() > replica.log.last() && replica.vote().isEmpty()) {
+            replica.ballot(replica.term(), from);
+        }
+        replica.leaderCommitted(Math.max(heartbeat.commit(), heartbeat.leaderCommit()));
+        if (heartbeat.round() > 0) {
+            long next = replica.log.last() + 1;
+            answer(from, new HeartbeatResponse(replica.term(), heartbeat.round(), next, replica.log.lastTerm()));
         }
     }
 

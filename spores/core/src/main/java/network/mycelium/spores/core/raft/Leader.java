@@ -84,13 +84,17 @@ final class Leader implements Role {
         return false;
     }
 
+    List<MemberProgress> progress() {
+        return replication.progress();
+    }
+
     // Messages.
 
     @Override
     public void receive(String from, Message message) {
         switch (message) {
             case HeartbeatResponse response -> {
-                replication.answered(from, response.round());
+                replication.answered(from, response);
                 confirm();
             }
             case AppendResponse response -> replication.receive(from, response);

@@ -26,9 +26,20 @@ public sealed interface Message {
 
     /// @param commit what the follower is known to have and is committed
     /// @param round grows with each heartbeat to all; 0 for one that wants no answer
-    record Heartbeat(long term, long commit, long round) implements Message {}
+    /// @param leaderCommit what the leader has committed; 0 from a version that does not send it
+    record Heartbeat(long term, long commit, long round, long leaderCommit) implements Message {
+        public Heartbeat(long term, long commit, long round) {
+            this(term, commit, round, 0);
+        }
+    }
 
-    record HeartbeatResponse(long term, long round) implements Message {}
+    /// @param next one more than the follower's last index; 0 from a version that does not send it
+    /// @param lastTerm of the follower's last entry
+    record HeartbeatResponse(long term, long round, long next, long lastTerm) implements Message {
+        public HeartbeatResponse(long term, long round) {
+            this(term, round, 0, 0);
+        }
+    }
 
     /// @param previousIndex of the entry before the first one here; the follower must have it
     record Append(long term, long previousIndex, long previousTerm, List<Entry> entries, long commit)

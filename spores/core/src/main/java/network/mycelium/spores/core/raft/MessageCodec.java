@@ -24,8 +24,8 @@ public final class MessageCodec {
             case VoteRequest m ->
                 out.message(1, numbers(m.term(), m.lastIndex(), m.lastTerm(), bit(m.pre()), bit(m.transfer())));
             case VoteResponse m -> out.message(2, numbers(m.term(), bit(m.pre()), bit(m.granted())));
-            case Heartbeat m -> out.message(3, numbers(m.term(), m.commit(), m.round()));
-            case HeartbeatResponse m -> out.message(4, numbers(m.term(), m.round()));
+            case Heartbeat m -> out.message(3, numbers(m.term(), m.commit(), m.round(), m.leaderCommit()));
+            case HeartbeatResponse m -> out.message(4, numbers(m.term(), m.round(), m.next(), m.lastTerm()));
             case Append m -> {
                 ProtoWriter append = numbers(m.term(), m.previousIndex(), m.previousTerm(), m.commit());
                 m.entries().forEach(entry -> append.message(5, entry(entry)));
@@ -83,8 +83,8 @@ public final class MessageCodec {
         return switch (kind) {
             case 1 -> new VoteRequest(term, in.positive(2), in.positive(3), in.flag(4), in.flag(5));
             case 2 -> new VoteResponse(term, in.flag(2), in.flag(3));
-            case 3 -> new Heartbeat(term, in.positive(2), in.positive(3));
-            case 4 -> new HeartbeatResponse(term, in.positive(2));
+            case 3 -> new Heartbeat(term, in.positive(2), in.positive(3), in.positive(4));
+            case 4 -> new HeartbeatResponse(term, in.positive(2), in.positive(3), in.positive(4));
             case 5 -> new Append(term, in.positive(2), in.positive(3), in.all(5, MessageCodec::entry), in.positive(4));
             case 6 -> new AppendResponse(term, in.flag(2), in.positive(3), in.positive(4), in.positive(5));
             case 7 ->

@@ -29,6 +29,19 @@ final class Progress {
     private long checksum;
     private int offset;
 
+    /// The heartbeat whose response is compared with the match of the moment when it was sent; 0 if none is.
+    private long auditRound;
+
+    private long auditMatch;
+
+    /// When the follower last responded, and when it last had the whole log or got more of it.
+    long heard;
+
+    long advanced;
+
+    /// Whether it responds without its log position, as earlier versions do.
+    boolean outdated;
+
     /// @param next of the entry to be tried first
     Progress(long next) {
         this.next = next;
@@ -118,6 +131,29 @@ final class Progress {
         boolean stuck = !moved;
         moved = false;
         return stuck;
+    }
+
+    /// A heartbeat is sent. Any response to it, or to a later one, must show all that is acknowledged now.
+    void audit(long heartbeat) {
+        if (auditRound == 0) {
+            auditRound = heartbeat;
+            auditMatch = match;
+        }
+    }
+
+    /// @return the last entry that the follower must have had when it responded to this heartbeat; 0 if not known
+    long audited(long heartbeat) {
+        if (auditRound == 0 || heartbeat < auditRound) {
+            return 0;
+        }
+        auditRound = 0;
+        return auditMatch;
+    }
+
+    /// The follower lost entries that it had acknowledged. Nothing is known of its log any more.
+    void reset(long from) {
+        match = 0;
+        become(State.PROBE, from);
     }
 
     /// Lets a probe be sent again.

@@ -51,6 +51,9 @@ public final class Raft {
         /// earlier
         /// term and was not told the end of has an unknown outcome.
         void changed(Status status);
+
+        /// A follower has lost entries that it acknowledged. The leader sends them again by itself.
+        default void rolledBack(String member, long acknowledged, long last) {}
     }
 
     /// @param leads whether this node does
@@ -241,6 +244,19 @@ public final class Raft {
     /// Term of that entry.
     public long lastTerm() {
         return replica.log.lastTerm();
+    }
+
+    /// A leader knows the progress of all members, any other node only its own.
+    public List<MemberProgress> progress(long now) {
+        replica.now(now);
+        return replica.role() instanceof Leader leader
+                ? leader.progress()
+                : List.of(new MemberProgress(replica.self, replica.log.last(), 0, 0, false));
+    }
+
+    /// For how long this node has lacked entries that it knows to be committed; 0 if it lacks none.
+    public long behindMillis() {
+        return replica.behindMillis();
     }
 
     public Status status() {

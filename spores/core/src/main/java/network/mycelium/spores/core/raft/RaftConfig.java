@@ -8,7 +8,7 @@ import java.time.Duration;
 /// @param electionTimeout silence after which a follower stands for election, at least; at most twice as long. Who is
 ///     told that the leader's connection broke does not wait for it
 /// @param batchBytes entries in one message, unless one alone is larger
-/// @param window messages with entries under way to one follower
+/// @param window messages with entries under way to one follower; a large one counts as several
 /// @param uncommittedBytes entries that wait for a majority, or for the leader's disk; more are refused
 /// @param trailingEntries entries kept behind a snapshot for followers that are late
 /// @param chunkBytes of a snapshot in one message
@@ -28,5 +28,10 @@ public record RaftConfig(
             throw new IllegalArgumentException("the election time-out must be twice the heartbeat or more, not "
                     + electionTimeout + " beside " + heartbeat);
         }
+    }
+
+    /// Bytes kept behind a snapshot, however few entries that is.
+    long trailingBytes() {
+        return uncommittedBytes / 2;
     }
 }

@@ -28,12 +28,22 @@ final class Replica {
 
     private Role role;
 
+    /// A commit index that a leader reported, and when.
+    private long target;
+
+    private long targetHeard;
+
+    /// When this node last had all that was committed.
+    private long current;
+
     Replica(String self, RaftConfig config, DurableState state, RandomGenerator random, long now, Raft.Output output) {
         this.self = self;
         this.config = config;
         this.output = output;
         this.random = random;
         this.now = now;
+        this.current = now;
+        this.targetHeard = now;
         this.leaderHeard = now - config.electionTimeout().toMillis();
         this.journal = new Journal(output);
         this.ballot = state.ballot();
@@ -187,6 +197,19 @@ final class Replica {
         }
     }
 
+    /// Keeps the earlier target until it is reached, so that a follower under load is not always behind.
+    void leaderCommitted(long index) {
+        if (commit >= target) {
+            current = targetHeard;
+            target = index;
+            targetHeard = now;
+        }
+    }
+
+    long behindMillis() {
+        return commit >= target ? 0 : now - current;
+    }
+
     // Snapshots.
 
     Snapshot snapshot() {
@@ -202,6 +225,7 @@ final class Replica {
         if (index > snapshot.index()) {
             keep(new Snapshot(index, log.term(index), memberships.at(index), data));
             log.dropUpTo(Math.max(log.first() - 1, index - config.trailingEntries()));
+            log.shrink(config.trailingBytes(), index);
         }
     }
 

@@ -1,5 +1,6 @@
 package network.mycelium.spores.core.raft;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.function.ToLongFunction;
 import network.mycelium.spores.core.raft.Message.Append;
 import network.mycelium.spores.core.raft.Message.AppendResponse;
 import network.mycelium.spores.core.raft.Message.Heartbeat;
+import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
 import network.mycelium.spores.core.raft.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.Message.SnapshotResponse;
 
@@ -18,9 +20,11 @@ final class Replication {
     private final Map<String, Progress> followers = new TreeMap<>();
     private long synced;
     private long syncing;
+    private long advanced;
 
     Replication(Replica replica) {
         this.replica = replica;
+        this.advanced = replica.now();
         adopt();
     }
 
@@ -30,9 +34,26 @@ final class Replication {
         followers.keySet().retainAll(members);
         for (String member : members) {
             if (!member.equals(replica.self)) {
-                followers.computeIfAbsent(member, m -> new Progress(replica.log.last() + 1));
+                followers.computeIfAbsent(member, m -> newcomer());
             }
         }
+    }
+
+    private Progress newcomer() {
+        var progress = new Progress(replica.log.last() + 1);
+        progress.heard = replica.now();
+        progress.advanced = replica.now();
+        return progress;
+    }
+
+    /// Of this node and all followers.
+    List<MemberProgress> progress() {
+        long now = replica.now();
+        List<MemberProgress> all = new ArrayList<>();
+        all.add(new MemberProgress(replica.self, synced, 0, synced < syncing ? now - advanced : 0, false));
+        followers.forEach((name, one) ->
+                all.add(new MemberProgress(name, one.match(), now - one.heard, now - one.advanced, one.outdated)));
+        return all;
     }
 
     Map<String, Progress> followers() {
@@ -44,8 +65,12 @@ final class Replication {
         followers.forEach(this::replicate);
         long last = replica.log.last();
         if (last > syncing) {
+            advanced = synced < syncing ? advanced : replica.now();
             syncing = last;
-            replica.journal.whenSynced(() -> synced = Math.max(synced, last));
+            replica.journal.whenSynced(() -> {
+                synced = Math.max(synced, last);
+                advanced = replica.now();
+            });
         }
     }
 
@@ -59,7 +84,12 @@ final class Replication {
             }
             List<Entry> entries = replica.log.from(progress.next(), replica.config.batchBytes());
             append(follower, progress, entries);
-            progress.sent(progress.next() + entries.size() - 1);
+            long last = progress.next() + entries.size() - 1;
+            // An entry that is larger than a batch takes as much of the window as its bytes do.
+            int bytes = entries.stream().mapToInt(Entry::size).sum();
+            for (int batches = Math.max(1, bytes / replica.config.batchBytes()); batches > 0; batches--) {
+                progress.sent(last);
+            }
         }
     }
 
@@ -76,7 +106,11 @@ final class Replication {
     void beat(String follower, Progress progress, long round) {
         long committed = Math.min(progress.match(), replica.commit());
         progress.tell(committed);
-        replica.output.send(follower, new Heartbeat(replica.term(), committed, round));
+        progress.audit(round);
+        if (progress.match() >= replica.log.last()) {
+            progress.advanced = replica.now();
+        }
+        replica.output.send(follower, new Heartbeat(replica.term(), committed, round, replica.commit()));
     }
 
     private void append(String follower, Progress progress, List<Entry> entries) {
@@ -108,7 +142,9 @@ final class Replication {
             return;
         }
         if (response.accepted()) {
-            progress.accepted(response.index());
+            if (progress.accepted(response.index())) {
+                progress.advanced = replica.now();
+            }
         } else {
             progress.refused(response.index(), replica.log.agreement(response.hintIndex(), response.hintTerm()));
         }
@@ -120,15 +156,23 @@ final class Replication {
                 && progress.snapshot() != null
                 && progress.snapshot().index() == response.index()
                 && response.next() <= progress.snapshot().data().length) {
+            if (response.next() > progress.offset()) {
+                progress.advanced = replica.now();
+            }
             progress.wants(response.next());
             sendChunk(follower, progress);
         }
     }
 
     /// A follower lives. What was sent to it before may be lost: then it is asked where it stands.
-    void answered(String follower, long round) {
+    void answered(String follower, HeartbeatResponse response) {
         Progress progress = followers.get(follower);
-        if (progress == null || !progress.answered(round) || progress.match() >= replica.log.last()) {
+        if (progress == null) {
+            return;
+        }
+        progress.heard = replica.now();
+        audit(follower, progress, response);
+        if (!progress.answered(response.round()) || progress.match() >= replica.log.last()) {
             return;
         }
         switch (progress.state()) {
@@ -141,6 +185,22 @@ final class Replication {
                     progress.refused(progress.next() - 1, progress.match());
                 }
             }
+        }
+    }
+
+    /// Detects a follower whose disk went back in time, and replicates to it again. It counts for no entry until it
+    /// has acknowledged that entry once more.
+    private void audit(String follower, Progress progress, HeartbeatResponse response) {
+        if (response.round() == 0) {
+            return;
+        }
+        progress.outdated = response.next() == 0;
+        long promised = progress.audited(response.round());
+        if (promised > 0
+                && !progress.outdated
+                && (response.next() <= promised || response.lastTerm() < replica.log.term(promised))) {
+            progress.reset(Math.min(response.next(), replica.log.last() + 1));
+            replica.output.rolledBack(follower, promised, response.next() - 1);
         }
     }
 

@@ -19,6 +19,8 @@
 /// configuration.
 /// 14. A leader can hand over to a voter that has all; that one stands for election at once.
 /// 15. Who is told that the connection to the leader broke takes it for dead, and does not wait for the silence.
+/// 16. A follower reports the end of its log with each heartbeat. If it has less than it acknowledged, its disk was
+/// rolled back, and the leader replicates to it again.
 ///
 /// # What always holds
 /// - A term has one leader at most.

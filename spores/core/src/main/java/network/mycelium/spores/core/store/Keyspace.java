@@ -16,6 +16,9 @@ final class Keyspace {
     /// Changes that are remembered. Who watches from an earlier one reads all again.
     static final int HISTORY = 10_000;
 
+    /// Bytes that those changes take at most: each keeps its value in memory.
+    static final long HISTORY_BYTES = 16 << 20;
+
     /// Bytes that a key takes beside its name and value, about.
     static final int OVERHEAD = 64;
 
@@ -24,6 +27,7 @@ final class Keyspace {
     private long revision;
     private long bytes;
     private long forgotten;
+    private long historyBytes;
 
     long revision() {
         return revision;
@@ -61,6 +65,7 @@ final class Keyspace {
     void advance(long to) {
         if (to > revision) {
             history.clear();
+            historyBytes = 0;
             restore(to);
         }
     }
@@ -72,7 +77,7 @@ final class Keyspace {
         remember(new Event(revision, key, Optional.of(now)));
     }
 
-    private static long size(KeyValue key) {
+    static long size(KeyValue key) {
         return (long) OVERHEAD + key.key().length() + key.value().length;
     }
 
@@ -89,9 +94,18 @@ final class Keyspace {
 
     private void remember(Event event) {
         history.add(event);
-        if (history.size() > HISTORY) {
-            forgotten = history.remove().revision();
+        historyBytes += size(event);
+        while (history.size() > HISTORY || historyBytes > HISTORY_BYTES) {
+            Event oldest = history.remove();
+            historyBytes -= size(oldest);
+            forgotten = oldest.revision();
         }
+    }
+
+    private static long size(Event event) {
+        return event.value()
+                .map(Keyspace::size)
+                .orElse((long) OVERHEAD + event.key().length());
     }
 
     /// The changes after a revision, in their order.

@@ -97,6 +97,42 @@ public final class Store {
         return Optional.ofNullable(sessions.get(session)).map(found -> found.owner);
     }
 
+    /// Whether this transaction was done already, so that it would only return its result again.
+    public boolean isRepeated(Commit commit) {
+        Session session = sessions.get(commit.session());
+        return session != null && session.answers().containsKey(commit.sequence());
+    }
+
+    /// Bytes that this transaction would read now, about. Its session keeps them until the client acknowledges them.
+    public long resultBytes(Transaction transaction) {
+        boolean held = transaction.conditions().stream().allMatch(this::holds);
+        long bytes = 0;
+        for (Operation operation : held ? transaction.then() : transaction.otherwise()) {
+            if (operation instanceof Get get) {
+                bytes += size(keys.get(get.range(), Math.clamp(get.limit(), 0, MAX_FOUND)));
+            }
+        }
+        return bytes;
+    }
+
+    /// Bytes of the results that sessions keep, without those that this transaction acknowledges.
+    public long keptResultBytes(Commit commit) {
+        long bytes = 0;
+        for (Session session : sessions.values()) {
+            for (Map.Entry<Long, Result> answer : session.answers().entrySet()) {
+                boolean acknowledged = session.id == commit.session() && answer.getKey() < commit.answered();
+                if (!acknowledged && answer.getValue() instanceof Done done) {
+                    bytes += done.found().stream().mapToLong(Store::size).sum();
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private static long size(List<KeyValue> found) {
+        return found.stream().mapToLong(Keyspace::size).sum();
+    }
+
     /// Whether there is a session that time can end, so that somebody must count it.
     public boolean hasSessions() {
         return !sessions.isEmpty();
@@ -113,6 +149,13 @@ public final class Store {
     }
 
     // Changing.
+
+    /// Lets revisions and session numbers continue from at least this number. For the first member of a new group,
+    /// before its store is replicated.
+    public void continueFrom(long number) {
+        keys.advance(number);
+        lastSession = Math.max(lastSession, number);
+    }
 
     /// Applies the next command.
     public Result apply(Command command) {

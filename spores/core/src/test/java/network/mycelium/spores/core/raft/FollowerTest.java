@@ -30,7 +30,7 @@ class FollowerTest {
     void entries_are_acknowledged_once_on_the_disk_and_heartbeats_at_once() {
         world.receive(node, "b", new Append(2, 3, 2, List.of(entry(4, 2)), 0));
         world.receive(node, "b", new Heartbeat(2, 0, 7));
-        assertThat(world.take()).containsExactly(new HeartbeatResponse(2, 7));
+        assertThat(world.take()).containsExactly(new HeartbeatResponse(2, 7, 5, 2));
         world.sync(node);
         assertThat(world.take()).containsExactly(new AppendResponse(2, true, 4, 0, 0));
     }
@@ -40,7 +40,7 @@ class FollowerTest {
         world.receive(node, "b", new Heartbeat(5, 0, 7));
         assertThat(world.take()).isEmpty();
         world.sync(node);
-        assertThat(world.take()).containsExactly(new HeartbeatResponse(5, 7));
+        assertThat(world.take()).containsExactly(new HeartbeatResponse(5, 7, 4, 2));
     }
 
     @Test
@@ -143,5 +143,24 @@ class FollowerTest {
         var snapshot = new Snapshot(6, 3, THREE, new byte[1]);
         world.receive(node, "c", chunk(snapshot, 0, 1));
         assertThat(node.status().configuration()).isEqualTo(THREE);
+    }
+
+    @Test
+    void a_heartbeat_commits_no_entry_that_the_leader_may_have_replaced() {
+        world.receive(node, "b", new Heartbeat(3, 3, 1, 3));
+        assertThat(world.committed).isEmpty();
+    }
+
+    @Test
+    void it_knows_for_how_long_it_has_lacked_committed_entries() {
+        world.receive(node, "b", new Heartbeat(2, 3, 1, 3));
+        assertThat(node.behindMillis()).isZero();
+        world.now += 250;
+        world.receive(node, "b", new Heartbeat(2, 3, 2, 4));
+        world.now += 250;
+        world.receive(node, "b", new Heartbeat(2, 3, 3, 4));
+        assertThat(node.behindMillis()).isEqualTo(500);
+        world.receive(node, "b", new Append(2, 3, 2, List.of(entry(4, 2)), 4));
+        assertThat(node.behindMillis()).isZero();
     }
 }

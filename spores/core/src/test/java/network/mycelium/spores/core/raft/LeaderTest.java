@@ -125,9 +125,9 @@ class LeaderTest {
         world.sync(node);
         world.take();
         acknowledge("b", 1);
-        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0));
+        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0, 1));
         acknowledge("c", 1);
-        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0));
+        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0, 1));
         acknowledge("c", 1);
         assertThat(world.take()).isEmpty();
     }
@@ -276,5 +276,41 @@ class LeaderTest {
                 .satisfies(request -> assertThat(request.transfer()).isTrue());
         world.receive(node, "b", new VoteResponse(2, false, true));
         assertThat(node.status().leads()).isTrue();
+    }
+
+    @Test
+    void the_log_behind_a_snapshot_and_the_window_are_limited_in_bytes() {
+        lead(Recorder.CONFIG, THREE);
+        acknowledge("b", 1);
+        acknowledge("c", 1);
+        byte[] large = new byte[1 << 20];
+        for (int i = 0; i < 200; i++) {
+            node.propose(large);
+            world.sync(node);
+            acknowledge("b", node.last());
+        }
+        assertThat(world.sent.stream()
+                        .filter(sent -> sent.to().equals("c") && sent.message() instanceof Append)
+                        .mapToInt(sent -> ((Append) sent.message()).entries().size())
+                        .sum())
+                .as("entries sent to a follower that acknowledges none")
+                .isLessThan(10);
+        node.compact(node.committed(), new byte[0]);
+        assertThat(node.logBytes()).isBetween(15L << 20, 16L << 20);
+    }
+
+    @Test
+    void it_tells_a_follower_that_responds_without_progress_from_a_silent_one() {
+        lead(Recorder.CONFIG, THREE);
+        for (int i = 0; i < 8; i++) {
+            world.sync(node);
+            world.wake(node);
+            answerHeartbeats("b");
+        }
+        assertThat(node.progress(world.now))
+                .containsExactly(
+                        new MemberProgress("a", 1, 0, 0, false),
+                        new MemberProgress("b", 0, 0, 2_000, true),
+                        new MemberProgress("c", 0, 2_000, 2_000, false));
     }
 }

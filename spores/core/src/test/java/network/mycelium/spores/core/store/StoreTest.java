@@ -165,8 +165,8 @@ class StoreTest {
         var lock = new Contest("lock/x");
         long other = open(5_000);
         store.apply(new Commit(session, 1, 1, lock.join(session, new byte[1])));
-        Done second = (Done) store.apply(new Commit(other, 1, 1, lock.join(other, new byte[2])));
-        KeyValue first = Lock.holder(second.found().getFirst()).orElseThrow();
+        store.apply(new Commit(other, 1, 1, lock.join(other, new byte[2])));
+        KeyValue first = Lock.holder(store.get(lock.ranges().getFirst(), 10)).orElseThrow();
         assertThat(first.session()).isEqualTo(session);
         store.apply(new Commit(session, 2, 2, lock.join(session, new byte[1])));
         store.apply(new Close(session));

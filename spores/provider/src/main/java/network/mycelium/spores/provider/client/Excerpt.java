@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.Event;
 import network.mycelium.spores.KeyValue;
+import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.provider.client.Answer.Changes;
 import network.mycelium.spores.provider.client.Request.Poll;
@@ -52,6 +54,17 @@ final class Excerpt {
         }
         // A revision that no answer has room for is read like one that was forgotten.
         return bytes > 2 * ENOUGH ? new Changes(List.of(), poll.after(), true) : new Changes(events, revision, false);
+    }
+
+    /// Bytes of the keys and values in an answer, about.
+    static long size(Answer answer) {
+        Stream<KeyValue> keys = switch (answer) {
+            case Answer.Found found -> found.view().keys().stream();
+            case Changes changes -> changes.events().stream().flatMap(event -> event.value().stream());
+            case Answer.Changed(Done done) -> done.found().stream().flatMap(List::stream);
+            default -> Stream.empty();
+        };
+        return keys.mapToLong(Excerpt::size).sum();
     }
 
     private static long size(KeyValue key) {

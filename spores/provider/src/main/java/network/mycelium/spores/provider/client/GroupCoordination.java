@@ -1,6 +1,8 @@
 package network.mycelium.spores.provider.client;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
@@ -9,12 +11,15 @@ import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
+import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Session;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Outcome;
 import network.mycelium.spores.Watch;
 import network.mycelium.spores.core.store.Command.Advance;
+import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Expiry;
 import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Request.Inspect;
@@ -34,6 +39,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class GroupCoordination implements Coordination, GroupAdmin {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration LONGEST_TTL = Duration.ofDays(36_525);
 
     private final Caller caller;
     private final SharedSession shared;
@@ -121,7 +127,32 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
 
     @Override
     public GroupState state(Duration patience) throws CoordinationException {
-        return caller.ask(new Inspect(), patience, Inspected.class).state();
+        Duration half = patience.dividedBy(2);
+        try {
+            return caller.ask(new Inspect(true), half, Inspected.class).state();
+        } catch (CoordinationException e) {
+            if (e.kind() != Kind.UNAVAILABLE) {
+                throw e;
+            }
+            return caller.ask(new Inspect(false), half, Inspected.class).state();
+        }
+    }
+
+    @Override
+    public Transaction.Operation expiry(String key, Duration timeToLive) throws CoordinationException {
+        if (timeToLive.compareTo(SHORTEST) < 0 || timeToLive.compareTo(LONGEST_TTL) > 0) {
+            throw new CoordinationException(Kind.INVALID, "a time to live is 1 s to 100 years, not " + timeToLive);
+        }
+        // A read waits for an election, which the state does not.
+        caller.ask(new Read(Range.of(""), 0, false), timeout, Found.class);
+        GroupState state = state(timeout);
+        state.requireUpgraded("a time to live");
+        return Expiry.of(key, Instant.ofEpochMilli(state.time()).plus(timeToLive));
+    }
+
+    @Override
+    public Optional<KeyValue> holder(String name) throws CoordinationException {
+        return new Pages(this, false).queue(new Contest(name)).keys().stream().findFirst();
     }
 
     @Override

@@ -1,9 +1,7 @@
 package network.mycelium.spores.provider.client;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
@@ -35,7 +33,7 @@ final class LockQueue {
         }
         boolean taken = false;
         try {
-            Lock lock = await(joined.found().getFirst(), joined.revision(), end);
+            Lock lock = await(joined.revision(), end);
             taken = true;
             return lock;
         } finally {
@@ -45,38 +43,31 @@ final class LockQueue {
         }
     }
 
-    private Lock await(List<KeyValue> first, long revision, long end) throws CoordinationException {
-        List<KeyValue> row = first;
-        long seen = revision;
+    /// Nobody gets a place before this session's any more, so the queue need not be read at one revision.
+    private Lock await(long own, long end) throws CoordinationException {
         while (true) {
-            long own = row.stream()
-                    .filter(key -> key.session() == session.id())
-                    .mapToLong(KeyValue::created)
-                    .findFirst()
-                    .orElseThrow(() -> new CoordinationException(
-                            Kind.UNAVAILABLE, "somebody deleted this session's place in the row of " + contest.name()));
-            Optional<KeyValue> before = row.stream()
-                    // What stays without a session is an ordinary key below the lock's name.
-                    .filter(key -> key.session() != 0 && key.created() < own)
-                    .max(Comparator.comparingLong(KeyValue::created));
+            View queue = new Pages(session.coordination(), false).queue(contest);
+            if (queue.keys().stream().noneMatch(key -> key.session() == session.id())) {
+                throw new CoordinationException(
+                        Kind.UNAVAILABLE, "this session has lost its place in the queue of " + contest.name());
+            }
+            List<KeyValue> before =
+                    queue.keys().stream().filter(key -> key.created() < own).toList();
             if (before.isEmpty()) {
                 return new HeldLock(own);
             }
-            awaitEnd(before.get(), seen, end);
-            View now = session.coordination().read(Lock.range(contest.name()), Integer.MAX_VALUE);
-            row = now.keys();
-            seen = now.revision();
+            awaitEnd(before.getLast(), before.getFirst(), queue.revision(), end);
         }
     }
 
     /// Returns once a place in the row is free, or may be.
-    private void awaitEnd(KeyValue place, long revision, long end) throws CoordinationException {
+    private void awaitEnd(KeyValue place, KeyValue holder, long revision, long end) throws CoordinationException {
         Watch watch = session.coordination().watch(Range.of(place.key()), revision);
         while (!session.left().isZero()) {
             Duration left = Duration.ofNanos(end - System.nanoTime());
             if (!left.isPositive()) {
                 throw new CoordinationException(
-                        Kind.HELD, "the lock %s is held by %s".formatted(contest.name(), place.text()));
+                        Kind.HELD, "the lock %s is held by %s".formatted(contest.name(), holder.text()));
             }
             try {
                 if (watch.next(left).stream().anyMatch(event -> event.value().isEmpty())) {

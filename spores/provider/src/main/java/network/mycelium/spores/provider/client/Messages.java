@@ -6,6 +6,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Event;
+import network.mycelium.spores.core.raft.MemberProgress;
 import network.mycelium.spores.core.store.KeyCodec;
 import network.mycelium.spores.core.store.StoreCodec;
 import network.mycelium.spores.core.wire.Fields;
@@ -16,6 +17,7 @@ import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Answer.Refusal;
 import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
+import network.mycelium.spores.provider.client.GroupAdmin.MemberState;
 import network.mycelium.spores.provider.client.Request.Inspect;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
@@ -51,7 +53,7 @@ final class Messages {
                                 .message(1, KeyCodec.encode(poll.range()))
                                 .varint(2, poll.after())
                                 .varint(3, poll.millis()));
-            case Inspect inspect -> out.message(4, new ProtoWriter());
+            case Inspect inspect -> out.message(4, new ProtoWriter().varint(1, bit(inspect.ofLeader())));
             case Transfer transfer -> out.message(5, new ProtoWriter().text(1, transfer.to()));
         };
         return message.toBytes();
@@ -65,7 +67,7 @@ final class Messages {
             case 1 -> new Submit(StoreCodec.decodeCommand(in.bytes(1)));
             case 2 -> new Read(KeyCodec.range(body.bytes(1)), (int) body.number(2), body.flag(3));
             case 3 -> new Poll(KeyCodec.range(body.bytes(1)), body.number(2), (int) body.number(3));
-            case 4 -> new Inspect();
+            case 4 -> new Inspect(body.flag(1));
             default -> new Transfer(body.text(1));
         };
     }
@@ -82,18 +84,7 @@ final class Messages {
                 changes.events().forEach(event -> body.message(1, encode(event)));
                 yield out.message(3, body.varint(2, changes.revision()).varint(3, bit(changes.compacted())));
             }
-            case Inspected inspected -> {
-                GroupState state = inspected.state();
-                ProtoWriter body = new ProtoWriter().text(1, state.leader());
-                state.voters().forEach(voter -> body.text(2, voter));
-                state.learners().forEach(learner -> body.text(3, learner));
-                yield out.message(
-                        4,
-                        body.varint(4, state.term())
-                                .varint(5, state.revision())
-                                .varint(6, state.bytes())
-                                .varint(7, state.limit()));
-            }
+            case Inspected inspected -> out.message(4, encode(inspected.state()));
             case Elsewhere elsewhere ->
                 out.message(
                         5,
@@ -109,6 +100,35 @@ final class Messages {
                                 .text(2, refusal.message()));
         };
         return message.toBytes();
+    }
+
+    private static ProtoWriter encode(GroupState state) {
+        ProtoWriter out = new ProtoWriter().text(1, state.leader());
+        state.voters().forEach(voter -> out.text(2, voter));
+        state.learners().forEach(learner -> out.text(3, learner));
+        out.varint(4, state.term())
+                .varint(5, state.revision())
+                .varint(6, state.bytes())
+                .varint(7, state.limit());
+        for (MemberState member : state.members()) {
+            MemberProgress progress = member.progress();
+            out.message(
+                    8,
+                    new ProtoWriter()
+                            .text(1, progress.member())
+                            .varint(2, progress.index())
+                            .varint(3, progress.silentMillis())
+                            .varint(4, progress.stalledMillis())
+                            .varint(5, bit(progress.outdated()))
+                            .varint(6, bit(member.cloned())));
+        }
+        return out.varint(9, state.time());
+    }
+
+    private static MemberState member(byte[] bytes) {
+        var in = new Fields(bytes);
+        return new MemberState(
+                new MemberProgress(in.text(1), in.number(2), in.number(3), in.number(4), in.flag(5)), in.flag(6));
     }
 
     private static ProtoWriter encode(View view) {
@@ -141,7 +161,9 @@ final class Messages {
                         body.number(4),
                         body.number(5),
                         body.number(6),
-                        body.number(7)));
+                        body.number(7),
+                        body.all(8, Messages::member),
+                        body.number(9)));
             case 5 -> new Elsewhere(body.text(1), body.text(2), body.flag(3));
             default -> new Refusal(refused(body.number(1)), body.text(2));
         };

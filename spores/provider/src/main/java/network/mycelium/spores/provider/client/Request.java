@@ -17,7 +17,9 @@ sealed interface Request {
     record Poll(Range range, long after, int millis) implements Request {}
 
     /// Answered with a [Answer.Inspected].
-    record Inspect() implements Request {}
+    ///
+    /// @param ofLeader whether a member that knows a leader sends the caller there
+    record Inspect(boolean ofLeader) implements Request {}
 
     /// Gives the leadership to another member; empty for any other. Answered with a [Answer.Inspected].
     record Transfer(String to) implements Request {}

@@ -1,6 +1,8 @@
 package network.mycelium.spores.provider.client;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,15 +34,16 @@ import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Answer.Refusal;
 import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
+import network.mycelium.spores.provider.client.GroupAdmin.MemberState;
 import network.mycelium.spores.provider.client.Request.Inspect;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
 import network.mycelium.spores.provider.client.Request.Submit;
 import network.mycelium.spores.provider.client.Request.Transfer;
-import network.mycelium.spores.provider.fence.FenceKeys;
 import network.mycelium.spores.provider.raft.Group;
-import network.mycelium.spores.provider.raft.Group.UnavailableException;
+import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
+import network.mycelium.spores.provider.raft.UnavailableException;
 
 /// Answers what nodes ask the group for. Each node with the component has one; where the group has no member, it
 /// says so. Keeps nothing between two requests.
@@ -57,6 +60,11 @@ final class Server implements ProtocolHandler {
     private static final int MAX_AT_ONCE = 2_048;
     private static final int MAX_PER_CALLER = 512;
     private static final int FOR_OPERATORS = 64;
+    private static final int MAX_BUFFERED = 32 << 20;
+
+    /// A member that has lacked committed entries for so long sends watchers to another one.
+    private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(5);
+
     private static final long MAX_LIFE_MILLIS = TimeUnit.DAYS.toMillis(1) + Transactions.STEP.toMillis();
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final long LOOK_MILLIS = 500;
@@ -64,6 +72,7 @@ final class Server implements ProtocolHandler {
     private final PrimaryGroup primary;
     private final Function<PeerId, Access> access;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
+    private final BufferBudget buffers = new BufferBudget(MAX_BUFFERED, PATIENCE);
 
     /// @param access what a peer's certificate allows; RESTRICTED if it has none
     Server(PrimaryGroup primary, Function<PeerId, Access> access) {
@@ -74,7 +83,20 @@ final class Server implements ProtocolHandler {
     @Override
     public void handle(Stream stream) throws IOException {
         stream.timeout(PATIENCE);
-        byte[] message = Messages.encode(answer(stream.peer(), Delimited.read(stream.input(), MAX_REQUEST)));
+        InputStream in = stream.input();
+        int size = Delimited.size(in, MAX_REQUEST);
+        if (size < 0) {
+            throw new EOFException(stream.peer() + " sent no request");
+        }
+        Answer answer = buffers.with(size, () -> answer(stream.peer(), Delimited.body(in, size)));
+        buffers.with((int) Math.min(Excerpt.size(answer), MAX_BUFFERED), () -> {
+            write(stream, answer);
+            return answer;
+        });
+    }
+
+    private static void write(Stream stream, Answer answer) throws IOException {
+        byte[] message = Messages.encode(answer);
         if (message.length > MAX_ANSWER) {
             message = Messages.encode(new Refusal(
                     Kind.INVALID,
@@ -106,18 +128,13 @@ final class Server implements ProtocolHandler {
                     "this takes the access %s, and %s has %s: ask an operator for another certificate"
                             .formatted(needed.text(), caller, has.text()));
         }
-        if (has != Access.FULL
-                && request instanceof Submit(Commit commit)
-                && !FenceKeys.allow(caller.toString(), commit.transaction())) {
-            return new Refusal(
-                    Kind.DENIED, "a member writes below fences/ only to take a fence itself; operators may do more");
-        }
         Optional<Group> group = primary.here();
         if (group.isEmpty()) {
             return new Elsewhere("", "this node has no part in the group", true);
         }
         try {
-            return answer(caller, request, group.get());
+            Optional<Answer> refusal = refusal(caller, has, request, group.get());
+            return refusal.isPresent() ? refusal.get() : answer(caller, request, group.get());
         } catch (UnavailableException e) {
             return elsewhere(group.get(), e.getMessage(), !(request instanceof Submit));
         } catch (TimeoutException e) {
@@ -126,6 +143,21 @@ final class Server implements ProtocolHandler {
             Thread.currentThread().interrupt();
             return elsewhere(group.get(), "this node stops", !(request instanceof Submit));
         }
+    }
+
+    private static Optional<Answer> refusal(PeerId caller, Access has, Request request, Group group)
+            throws InterruptedException, TimeoutException {
+        Raft.Status status = group.status();
+        if (!status.leads() && (request instanceof Submit || request instanceof Read read && !read.stale())) {
+            return Optional.of(elsewhere(group));
+        }
+        String peer = caller.toString();
+        boolean inGroup = has != Access.FULL
+                && status.configuration().members().stream().map(Peers::node).anyMatch(peer::equals);
+        var admission = new Admission(peer, has, inGroup);
+        return admission.concerns(request)
+                ? result(group.readLocal(store -> admission.refusal(store, request)))
+                : Optional.empty();
     }
 
     private static Access needed(Request request) {
@@ -143,7 +175,7 @@ final class Server implements ProtocolHandler {
             case Submit submit -> submit(caller.toString(), submit.command(), group);
             case Read read
             when read.stale() -> {
-                Duration age = group.silence();
+                Duration age = group.age();
                 yield new Found(result(group.readLocal(store -> Excerpt.view(store, read, Optional.of(age)))));
             }
             case Read read ->
@@ -151,7 +183,12 @@ final class Server implements ProtocolHandler {
                         ? new Found(result(group.read(store -> Excerpt.view(store, read, Optional.empty()))))
                         : elsewhere(group);
             case Poll poll -> poll(poll, group);
-            case Inspect inspect -> state(group);
+            case Inspect inspect -> {
+                Raft.Status status = group.status();
+                yield inspect.ofLeader() && !status.leads() && !status.leader().isEmpty()
+                        ? elsewhere(group)
+                        : state(group);
+            }
             case Transfer transfer -> transfer(transfer.to(), group);
         };
     }
@@ -232,6 +269,9 @@ final class Server implements ProtocolHandler {
     // Reading.
 
     private static Answer state(Group group) throws InterruptedException, TimeoutException {
+        List<MemberState> members = result(group.progress()).stream()
+                .map(progress -> new MemberState(progress, group.isCloned(progress.member())))
+                .toList();
         return result(group.readLocal(store -> {
             Raft.Status status = group.status();
             return new Inspected(new GroupState(
@@ -241,14 +281,16 @@ final class Server implements ProtocolHandler {
                     status.term(),
                     store.revision(),
                     store.bytes(),
-                    store.limits().bytes()));
+                    store.limits().bytes(),
+                    members,
+                    System.currentTimeMillis()));
         }));
     }
 
     /// Waits for changes. A node that hears no leader may miss some for ever, so it sends elsewhere.
     private static Answer poll(Poll poll, Group group) throws InterruptedException, TimeoutException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.clamp(poll.millis(), 0, MAX_POLL_MILLIS));
-        while (!group.status().leader().isEmpty()) {
+        while (!group.status().leader().isEmpty() && group.age().compareTo(MAX_WATCH_LAG) < 0) {
             CompletableFuture<Void> next = group.nextChange();
             Changes changes = result(group.readLocal(store -> Excerpt.changes(store, poll)));
             long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
@@ -257,7 +299,7 @@ final class Server implements ProtocolHandler {
             }
             await(next, Math.min(left, LOOK_MILLIS));
         }
-        return elsewhere(group);
+        return elsewhere(group, "this node lags behind the leader", true);
     }
 
     /// @return whether it came in this time

@@ -11,12 +11,17 @@ import java.util.List;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
+import network.mycelium.spores.provider.backup.Backup;
+import network.mycelium.spores.provider.backup.Restoration;
+import network.mycelium.spores.provider.backup.SavedKeys;
 import network.mycelium.spores.provider.client.GroupAdmin;
 import network.mycelium.spores.provider.history.History;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -27,8 +32,11 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component
 public final class BackupCommands implements CommandGroup {
     private static final int MOST_CLIENTS = 100;
+    private static final int MOST_NAMED = 20;
     /// For each call of a history: of one that was given up early, a checker learns nothing.
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final SavedKeys saved;
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -39,7 +47,13 @@ public final class BackupCommands implements CommandGroup {
 
     /// @param identity these commands are there as long as it is
     @Activate
-    public BackupCommands(@Reference NetworkIdentity identity) {}
+    public BackupCommands(@Reference NetworkIdentity identity, BundleContext context) {
+        this(SavedKeys.of(context));
+    }
+
+    BackupCommands(SavedKeys saved) {
+        this.saved = saved;
+    }
 
     @Override
     public CommandList commands() {
@@ -47,7 +61,8 @@ public final class BackupCommands implements CommandGroup {
                         "spore",
                         List.of(
                                 Command.of("backup", "FILE", "Write all keys that last to a file", 1, 1),
-                                Command.of("restore", "FILE", "Make the keys those of a backup", 1, 1),
+                                Command.of("restore", "FILE [--merge] [--yes]", "Make the keys those of a backup", 1, 1)
+                                        .flags("--merge", "--yes"),
                                 Command.of(
                                                 "history",
                                                 "FILE [--clients N] [--keys N] [--seconds N]",
@@ -65,7 +80,7 @@ public final class BackupCommands implements CommandGroup {
         Path file = a.path(0);
         return switch (command) {
             case "backup" -> backup(keys, file);
-            case "restore" -> restore(keys, file);
+            case "restore" -> restore(keys, file, a, out);
             case "history" -> history(keys, file, a);
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
@@ -75,14 +90,49 @@ public final class BackupCommands implements CommandGroup {
             throws CoordinationException, InterruptedException, IOException {
         Backup backup = Backup.take(keys);
         backup.write(file);
-        return "%d keys of the revision %d are in %s.".formatted(backup.keys().size(), backup.revision(), file);
+        return "%d keys of the revision %d are in %s.".formatted(backup.ordinaryKeys(), backup.revision(), file);
     }
 
-    private Object restore(Coordination keys, Path file)
-            throws CoordinationException, InterruptedException, IOException {
+    private Object restore(Coordination keys, Path file, Arguments a, PrintStream out)
+            throws CoordinationException, InterruptedException, IOException, CommandException {
         Backup backup = Backup.read(file);
-        int changed = Restoration.run(backup, keys, NetworkIdentity.needed(admin));
-        return "The keys are those of the revision %d; %d were not before.".formatted(backup.revision(), changed);
+        var plan = new Restoration(Backup.take(keys), backup, a.has("--merge"));
+        if (loses(plan)) {
+            Confirmation.require(
+                    String.join(
+                            "\n",
+                            listed("add", plan.added()),
+                            listed("overwrite", plan.overwritten()),
+                            listed("delete", plan.deleted())),
+                    a,
+                    out);
+        }
+        // Keys may have changed while the question was open.
+        Backup before = Backup.take(keys);
+        plan = new Restoration(before, backup, a.has("--merge"));
+        String kept =
+                loses(plan) ? "%nThe keys from before are saved in %s.".formatted(saved.beforeRestore(before)) : "";
+        plan.run(keys, NetworkIdentity.needed(admin));
+        return "Restored revision %d: %d added, %d overwritten, %d deleted.%s"
+                .formatted(
+                        backup.revision(),
+                        plan.added().size(),
+                        plan.overwritten().size(),
+                        plan.deleted().size(),
+                        kept);
+    }
+
+    private static boolean loses(Restoration plan) {
+        return !plan.overwritten().isEmpty() || !plan.deleted().isEmpty();
+    }
+
+    private static String listed(String action, List<String> keys) {
+        int named = Math.min(keys.size(), MOST_NAMED);
+        return "Keys to %s: %s%s"
+                .formatted(
+                        action,
+                        keys.isEmpty() ? "none" : String.join(", ", keys.subList(0, named)),
+                        keys.size() > named ? ", and %d more".formatted(keys.size() - named) : "");
     }
 
     private static Object history(Coordination keys, Path file, Arguments a)

@@ -11,7 +11,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -20,7 +19,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.provider.client.GroupAdmin;
-import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
+import network.mycelium.spores.provider.raft.Peers;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -59,23 +58,20 @@ public final class GroupCommands implements CommandGroup {
                         "spore",
                         List.of(
                                 Command.of("status", "", "What this node knows of each kind of spore", 0, 0),
-                                Command.of("members", "", "Who keeps the primary spore", 0, 0),
                                 Command.of(
                                         "why", "NAME", "What is said of a node, a service or a key, and by whom", 1, 1),
                                 Command.of("transfer", "[NODE]", "Let another member lead", 0, 1)))
-                .allow(Access.READ_ONLY, "status", "members", "why")
+                .allow(Access.READ_ONLY, "status", "why")
                 .usesKey("transfer")
                 .answers("[spore, authority:integer, state, age seconds:integer?]", "status")
-                .answers("[spore, says, age seconds:integer, counts:flag]", "why")
-                .answers("[node, peer, role]", "members");
+                .answers("[spore, says, age seconds:integer, counts:flag]", "why");
     }
 
     @Override
     public Object run(String command, Arguments a, PrintStream out) throws Exception {
         return switch (command) {
             case "status" -> status();
-            case "members" -> members();
-            case "why" -> why(a.word(0));
+            case "why" -> why(a.word(0), a.access());
             case "transfer" -> transfer(a.word(0, ""));
             default -> throw new IllegalArgumentException("There is no command " + command);
         };
@@ -109,10 +105,10 @@ public final class GroupCommands implements CommandGroup {
         return source.kind().name().toLowerCase(Locale.ROOT);
     }
 
-    private Object why(String name) {
+    private Object why(String name, Access caller) {
         Table table = Table.of("spore", "says", "age seconds", "counts");
         ordered()
-                .forEach(source -> source.about(name)
+                .forEach(source -> source.about(name, caller)
                         .forEach(said -> table.row(
                                 name(source),
                                 said.text(),
@@ -124,26 +120,8 @@ public final class GroupCommands implements CommandGroup {
         return table;
     }
 
-    private Object members() throws CoordinationException {
-        return table(NetworkIdentity.needed(admin).state(PATIENCE));
-    }
-
-    private Table table(GroupState state) {
-        Table table = Table.of("node", "peer", "role");
-        state.voters()
-                .forEach(
-                        voter -> table.row(node(voter), peer(voter), voter.equals(state.leader()) ? "leads" : "votes"));
-        state.learners().forEach(learner -> table.row(node(learner), peer(learner), "learns"));
-        return table;
-    }
-
-    /// A member's name in the group begins with its peer id.
-    private static String peer(String name) {
-        return name.replaceFirst("#.*", "");
-    }
-
     private String node(String name) {
-        return identity.member(PeerId.parse(peer(name))).map(Member::name).orElse("");
+        return identity.member(Peers.peer(name)).map(Member::name).orElse("");
     }
 
     private Object transfer(String node) throws CoordinationException {

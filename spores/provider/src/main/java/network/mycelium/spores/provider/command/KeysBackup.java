@@ -7,6 +7,8 @@ import java.util.List;
 import network.mycelium.node.backup.BackupSource;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
+import network.mycelium.spores.provider.backup.Backup;
+import network.mycelium.spores.provider.backup.SavedKeys;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -15,7 +17,7 @@ import org.osgi.service.component.annotations.Reference;
 /// back, and one backup may be all that is left of a network.
 @Component
 public final class KeysBackup implements BackupSource {
-    private static final String FOLDER = "state/spores";
+    private static final String FOLDER = SavedKeys.DIRECTORY;
     private static final Logger LOG = System.getLogger(KeysBackup.class.getName());
 
     private final Coordination keys;

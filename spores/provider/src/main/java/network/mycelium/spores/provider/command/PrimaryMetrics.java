@@ -36,7 +36,7 @@ public final class PrimaryMetrics implements MetricSource {
 
     private static List<Metric> read(Group group) {
         boolean leads = group.status().leads();
-        CompletableFuture<List<Metric>> read = group.readLocal(store -> read(store, leads));
+        CompletableFuture<List<Metric>> read = group.readLocal(store -> read(store, leads, group));
         try {
             return read.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
@@ -47,9 +47,21 @@ public final class PrimaryMetrics implements MetricSource {
         }
     }
 
-    private static List<Metric> read(Store store, boolean leads) {
+    private static List<Metric> read(Store store, boolean leads, Group group) {
         return List.of(
                 gauge("mycelium_spores_leader", "1 on the node that leads the primary spore.", leads ? 1 : 0),
+                gauge(
+                        "mycelium_spores_term",
+                        "The Raft term on this node.",
+                        group.status().term()),
+                gauge(
+                        "mycelium_spores_index",
+                        "The last entry of this node's log.",
+                        group.last().index()),
+                gauge(
+                        "mycelium_spores_age_seconds",
+                        "How old this node's keys may be.",
+                        group.age().toSeconds()),
                 gauge("mycelium_spores_revision", "Changes of the primary spore's keys.", store.revision()),
                 gauge("mycelium_spores_bytes", "Keys and values of the primary spore.", store.bytes()),
                 gauge(

@@ -4,14 +4,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
-import network.mycelium.spores.KeyValue;
-import network.mycelium.spores.Lock;
 import network.mycelium.spores.Range;
+import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.provider.access.CallerRights;
 import network.mycelium.spores.provider.client.GroupAdmin;
 import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
+import network.mycelium.spores.provider.client.Pages;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -60,33 +62,37 @@ public final class PrimarySource implements SporeSource {
 
     @Override
     public List<Statement> about(String name) {
-        List<Statement> all = new ArrayList<>();
-        try {
-            View key = read(Range.of(name));
-            key.keys().forEach(found -> all.add(statement(found.text(), key)));
-            View row = read(Lock.range(name));
-            Lock.holder(row.keys().stream().filter(PrimarySource::isBound).toList())
-                    .ifPresent(holder -> all.add(statement("lock held by " + holder.text(), row)));
-        } catch (CoordinationException e) {
-            return all;
-        }
-        return all;
+        return about(name, Access.FULL);
     }
 
-    private static boolean isBound(KeyValue key) {
-        return key.session() != 0;
+    /// What is newest, or at least what the nearest member has.
+    @Override
+    public List<Statement> about(String name, Access caller) {
+        for (boolean stale : List.of(false, true)) {
+            try {
+                return about(name, new CallerRights(coordination, caller), new Pages(coordination, stale));
+            } catch (CoordinationException e) {
+                if (e.kind() == CoordinationException.Kind.DENIED) {
+                    return List.of(new Statement(e.getMessage(), Duration.ZERO));
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private static List<Statement> about(String name, CallerRights caller, Pages pages) throws CoordinationException {
+        var lock = new Contest(name);
+        caller.read(Range.of(name), pages.stale());
+        caller.read(lock.ranges().getFirst(), pages.stale());
+        List<Statement> all = new ArrayList<>();
+        View key = pages.read(Range.of(name), 1, found -> true);
+        key.keys().forEach(found -> all.add(statement(found.text(), key)));
+        View queue = pages.queue(lock);
+        queue.keys().stream().limit(1).forEach(holder -> all.add(statement("lock held by " + holder.text(), queue)));
+        return all;
     }
 
     private static Statement statement(String text, View view) {
         return new Statement(text, view.age().orElse(Duration.ZERO));
-    }
-
-    /// What is newest, or at least what the nearest member has.
-    private View read(Range range) throws CoordinationException {
-        try {
-            return coordination.read(range, 1_000);
-        } catch (CoordinationException e) {
-            return coordination.readStale(range, 1_000);
-        }
     }
 }

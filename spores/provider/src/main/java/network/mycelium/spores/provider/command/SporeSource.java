@@ -3,6 +3,7 @@ package network.mycelium.spores.provider.command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.node.command.Access;
 
 /// One of the places in which facts of the network are kept. `spore status` and `spore why` ask all that are
 /// services within this bundle, each for three seconds at most.
@@ -26,6 +27,11 @@ public interface SporeSource {
 
     /// What it says of a name: of a node, a service, a key or a lock. Empty if it knows none.
     List<Statement> about(String name);
+
+    /// The same, without what a caller of this access level may not read.
+    default List<Statement> about(String name, Access caller) {
+        return about(name);
+    }
 
     /// @param text for people, in a few words
     /// @param age how old what it says may be; empty if it has nothing

@@ -17,7 +17,9 @@ import network.mycelium.spores.Transaction.Operation.Put;
 /// The keys in which fences stand, and who may write them: a member in its own name only, so that nobody takes a fence
 /// from its holder. A member can still take what is free, and have a later epoch begin.
 public final class FenceKeys {
-    private static final Range ALL = Range.prefix("fences/");
+    public static final String PREFIX = "fences/";
+
+    private static final Range ALL = Range.prefix(PREFIX);
     static final String HELD = "fences/held/";
     static final String QUIET = "fences/quiet";
     static final String EPOCH = "fences/epoch";

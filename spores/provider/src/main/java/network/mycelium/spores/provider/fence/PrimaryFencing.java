@@ -126,7 +126,10 @@ public final class PrimaryFencing implements FencingAuthority {
                 if (!outcome.held()) {
                     throw refused(name, outcome);
                 }
-                var grant = new Grant(name, begun.epoch(), outcome.revision(), term);
+                if (!isSameSpan(begun.modified(), outcome.revision())) {
+                    throw new FencingException(Kind.HELD, "The fencing tokens of this epoch are used up: try again.");
+                }
+                var grant = new Grant(name, begun.epoch(), number(outcome.revision()), term);
                 hold(grant, session);
                 return grant;
             } catch (CoordinationException | FencingException e) {
@@ -136,6 +139,15 @@ public final class PrimaryFencing implements FencingAuthority {
         } catch (CoordinationException e) {
             throw unavailable(e);
         }
+    }
+
+    /// A grant has fewer bits than a revision. When the others change, a new epoch begins.
+    private static long number(long revision) {
+        return revision & Grant.MAX_NUMBER;
+    }
+
+    private static boolean isSameSpan(long revision, long other) {
+        return revision - number(revision) == other - number(other);
     }
 
     private void hold(Grant grant, Session session) {
@@ -167,10 +179,14 @@ public final class PrimaryFencing implements FencingAuthority {
     /// Has a greater epoch begin where that is due.
     private Begun begun() throws CoordinationException {
         while (true) {
-            Begun now = Begun.of(store.read(EPOCH, 1).keys());
+            Coordination.View view = store.read(EPOCH, 1);
+            Begun now = Begun.of(view.keys());
             Fencing here = fencing;
             long seen = here == null ? 0 : here.epoch();
-            if (now.modified() > 0 && now.group() >= group.getAsLong() && now.epoch() >= seen) {
+            if (now.modified() > 0
+                    && now.group() >= group.getAsLong()
+                    && now.epoch() >= seen
+                    && isSameSpan(now.modified(), view.revision())) {
                 epoch = now.epoch();
                 return now;
             }
@@ -240,7 +256,7 @@ public final class PrimaryFencing implements FencingAuthority {
 
     private boolean isOf(Grant grant, List<KeyValue> key) {
         return !key.isEmpty()
-                && key.getFirst().created() == grant.number()
+                && number(key.getFirst().created()) == grant.number()
                 && key.getFirst().text().equals(self);
     }
 

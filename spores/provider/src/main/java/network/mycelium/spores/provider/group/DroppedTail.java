@@ -8,11 +8,14 @@ import java.util.stream.Stream;
 import network.mycelium.spores.Transaction.Operation;
 import network.mycelium.spores.core.raft.DurableState;
 import network.mycelium.spores.core.raft.Entry;
+import network.mycelium.spores.core.raft.Snapshot;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.StoreCodec;
+import network.mycelium.spores.provider.raft.StateMachine;
 import network.mycelium.spores.provider.surroundings.Founding;
 
-/// Tells what a member had beyond that with which a later group began: nobody was told that it holds, and it does not.
+/// Tells what a member had beyond that with which a later group began. Its part of the network may have
+/// acknowledged that, but the later group does not have it.
 final class DroppedTail {
     /// Entries that are told one by one.
     private static final int MAX_TOLD = 100;
@@ -25,10 +28,30 @@ final class DroppedTail {
     static List<String> of(Founding next, DurableState state) {
         return state.entries().stream()
                 .filter(entry -> entry.kind() == Entry.Kind.COMMAND)
-                .filter(entry -> entry.index() > next.last().index()
-                        || entry.term() > next.last().term())
+                .filter(entry -> isBeyond(next, entry.term(), entry.index()))
                 .map(entry -> "%d %s".formatted(entry.index(), shown(entry)))
                 .toList();
+    }
+
+    private static boolean isBeyond(Founding next, long term, long index) {
+        return index > next.last().index() || term > next.last().term();
+    }
+
+    /// Whether a journal may have changes of keys that the later group lacks.
+    ///
+    /// @param epoch of the journal; positions compare only with those of the group directly after it
+    static boolean diverges(long epoch, Founding next, DurableState state) {
+        Snapshot snapshot = state.snapshot();
+        var machine = new StateMachine(snapshot);
+        boolean comparable = epoch + 1 == next.epoch() && !isBeyond(next, snapshot.term(), snapshot.index());
+        long shared = comparable ? machine.store().revision() : 0;
+        for (Entry entry : state.entries()) {
+            machine.apply(entry);
+            if (comparable && !isBeyond(next, entry.term(), entry.index())) {
+                shared = machine.store().revision();
+            }
+        }
+        return machine.store().revision() > shared;
     }
 
     static void tell(String group, Founding next, DurableState state) {

@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import network.mycelium.identity.IdentityException;
@@ -24,7 +26,6 @@ import network.mycelium.spores.provider.surroundings.MemberReport;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
 import network.mycelium.spores.provider.surroundings.Reports;
 import network.mycelium.spores.provider.surroundings.Surroundings;
-import network.mycelium.spores.provider.surroundings.Surroundings.Neighbour;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
 
@@ -49,6 +50,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     private final Surroundings network;
     private final GroupLogs logs;
     private final Succession succession;
+    private final Candidates candidates;
     private final Members members;
     private final Membership membership;
     private final long patienceMillis;
@@ -69,6 +71,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         this.network = network;
         this.logs = logs;
         this.succession = new Succession(network, logs);
+        this.candidates = new Candidates(network);
         this.members = members;
         this.membership = membership;
         this.patienceMillis = patience.toMillis();
@@ -160,7 +163,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         List<Journal> before = new ArrayList<>(logs.all());
         resume(succession.journal(said, before));
         before.removeIf(journal -> journal.group().equals(said.group()));
-        before.forEach(old -> logs.remove(old));
+        before.forEach(old -> succession.retire(old, said));
     }
 
     private void resume(Journal journal) {
@@ -209,35 +212,27 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     }
 
     private boolean change(Member own, Configuration configuration) {
-        List<Membership.Node> there = candidates(own.journal().group(), own.name());
-        Optional<Membership.Step> step = membership.next(
-                clock.getAsLong(), configuration, own.name(), there, name -> !network.belongs(Peers.node(name)));
-        return step.isPresent() && change(own, step.get());
-    }
-
-    /// All nodes that could vote in a group.
-    ///
-    /// @param own this node's name there, which it need not tell itself
-    private List<Membership.Node> candidates(String group, String own) {
-        List<Membership.Node> candidates = new ArrayList<>();
-        for (Neighbour one : network.neighbours()) {
-            Optional<String> name = one.peer().equals(Peers.node(own))
-                    ? Optional.of(own)
-                    : one.report()
-                            .filter(report -> report.group().equals(group))
-                            .map(report -> one.peer() + "#" + report.mark());
-            name.ifPresent(member -> candidates.add(new Membership.Node(member, one.rank(), one.place())));
-        }
-        return candidates;
-    }
-
-    private boolean change(Member own, Membership.Step step) {
         try {
-            own.group().change(step.changes()).get(ACCEPTED_SECONDS, TimeUnit.SECONDS);
-            LOG.log(Level.INFO, "the group changes, {0}: {1}", step.why(), step.shown(network::name));
+            Set<String> removed = own.group().readLocal(Candidates::removed).get(ACCEPTED_SECONDS, TimeUnit.SECONDS);
+            long now = clock.getAsLong();
+            Optional<Membership.Step> step = membership.next(
+                    now,
+                    configuration,
+                    own.name(),
+                    candidates.of(own.journal().group(), own.name(), removed, own.group()::isCloned, now),
+                    name -> !network.belongs(Peers.node(name)) || removed.contains(Peers.node(name)));
+            if (step.isEmpty()) {
+                return false;
+            }
+            own.group().change(step.get().changes()).get(ACCEPTED_SECONDS, TimeUnit.SECONDS);
+            LOG.log(
+                    Level.INFO,
+                    "the group changes, {0}: {1}",
+                    step.get().why(),
+                    step.get().shown(network::name));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+        } catch (ExecutionException | TimeoutException e) {
             // A learner that has not caught up, or the change before: both end.
             LOG.log(Level.DEBUG, "the group does not change yet: {0}", e.getMessage());
         }
@@ -256,6 +251,9 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
             LOG.log(Level.INFO, "this node belongs to the group no more");
             leave(own);
             logs.remove(own.journal());
+        } else {
+            tell("%s leads it, but this node hears nothing from there: it is cut off, or a copy of it runs elsewhere"
+                    .formatted(network.name(reports.leader().orElseThrow().peer())));
         }
     }
 
@@ -362,28 +360,27 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         leave(member);
     }
 
-    /// Begins a later group with what the member has that knows most, where too few are left of the present one.
+    /// What [#force] would do now.
     ///
-    /// @param arbiter asked for the epoch; an operator who gives his word asks nobody
-    /// @return what to tell people
-    String force(LongPredicate arbiter) throws IdentityException {
+    /// @throws IllegalStateException if there is nothing to force
+    ForcePlan plan() {
         Member own = member;
         if (own == null) {
             throw new IllegalStateException("This node takes no part in the primary spore: " + why + ".");
         }
-        Reports reports = Reports.of(network, own.journal().group());
-        if (own.group().status().leads() || reports.leader().isPresent()) {
-            throw new IllegalStateException(
-                    "The primary spore has a majority and a leader: there is nothing to force.");
-        }
-        Reports.Survivor heir = reports.latest(
-                own.group().status().configuration(),
-                new Reports.Survivor(own.name(), own.group().last()));
-        long epoch = own.journal().epoch() + 1;
+        return ForcePlan.of(network, own.journal(), own.group(), () -> logs.store(own.journal()));
+    }
+
+    /// Begins a later group with what the member has that knows most, where too few are left of the present one.
+    ///
+    /// @param arbiter asked for the epoch
+    /// @return what to tell people
+    String force(ForcePlan plan, LongPredicate arbiter) throws IdentityException {
+        long epoch = plan.founding().epoch();
         if (!arbiter.test(epoch)) {
             throw new IllegalStateException(
                     "Another part of the network goes on: it has taken the epoch " + epoch + ".");
         }
-        return network.found(new Founding(epoch, heir.member(), heir.last()), false);
+        return network.found(plan.founding(), false);
     }
 }

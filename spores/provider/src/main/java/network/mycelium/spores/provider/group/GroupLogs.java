@@ -1,5 +1,8 @@
 package network.mycelium.spores.provider.group;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,9 +16,12 @@ import network.mycelium.spores.core.raft.JournalCodec;
 import network.mycelium.spores.core.raft.JournalRecord;
 import network.mycelium.spores.core.raft.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
-import network.mycelium.spores.core.store.Command.Advance;
+import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.StoreCodec;
+import network.mycelium.spores.provider.backup.Backup;
+import network.mycelium.spores.provider.backup.SavedKeys;
 import network.mycelium.spores.provider.raft.JournalWriter;
+import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.StateMachine;
 import network.mycelium.spores.provider.surroundings.Surroundings;
 import network.mycelium.storage.Log;
@@ -26,9 +32,6 @@ import network.mycelium.storage.Stores;
 /// the group, and the member's mark. Usually there is one; for a moment two, while a later group takes the
 /// place of another.
 final class GroupLogs {
-    /// More than a majority wrote that is gone.
-    private static final long LOST_REVISIONS = 1_000_000_000;
-
     /// A snapshot of 64 MiB, the log behind it, and the same once more while one takes the other's place. A member that
     /// came back with an old one could vote against what it voted for: without it, it is a new member.
     private static final Log.Options OPTIONS = new Log.Options(512L << 20, false);
@@ -55,13 +58,15 @@ final class GroupLogs {
     private final StoreAdmin admin;
     private final String bundle;
     private final RandomGenerator random;
+    private final SavedKeys saved;
 
     /// @param bundle symbolic name of this one, under which the stores lie
-    GroupLogs(Stores stores, StoreAdmin admin, String bundle, RandomGenerator random) {
+    GroupLogs(Stores stores, StoreAdmin admin, String bundle, RandomGenerator random, SavedKeys saved) {
         this.stores = stores;
         this.admin = admin;
         this.bundle = bundle;
         this.random = random;
+        this.saved = saved;
     }
 
     /// Those that there are, the latest epoch first.
@@ -101,27 +106,51 @@ final class GroupLogs {
     void begin(Journal next, String member, Optional<Journal> before) {
         DurableState state = before.map(journal -> state(open(journal)))
                 .orElse(DurableState.replay(Snapshot.first(Configuration.NONE), List.of()));
-        Snapshot snapshot = state.snapshot();
-        var machine = new StateMachine(snapshot);
-        long index = snapshot.index();
-        long term = snapshot.term();
-        for (Entry entry : state.entries()) {
-            machine.apply(entry);
-            index = entry.index();
-            term = entry.term();
-        }
-        if (index > 0) {
-            // Entries may be lost that others saw: no revision of theirs, and no token, comes a second time.
-            machine.store().apply(new Advance(machine.store().revision() + LOST_REVISIONS));
+        Position last = last(state);
+        byte[] data = new byte[0];
+        if (next.epoch() > 1) {
+            Store store = store(state);
+            store.continueFrom(Revisions.first(next.epoch(), store.revision(), Instant.now()));
+            data = StoreCodec.encode(store);
+            // Followers get a snapshot only if it stands for at least one entry.
+            last = new Position(last.term(), Math.max(1, last.index()));
         }
         Log log = open(next);
         log.truncateFrom(log.first());
-        byte[] data = index == 0 ? new byte[0] : StoreCodec.encode(machine.store());
-        List<byte[]> ballot = JournalCodec.encode(state.ballot());
-        log.append(ballot);
-        for (byte[] part : JournalCodec.encode(new Snapshot(index, term, Configuration.of(member), data))) {
+        log.append(JournalCodec.encode(state.ballot()));
+        for (byte[] part :
+                JournalCodec.encode(new Snapshot(last.index(), last.term(), Configuration.of(member), data))) {
             log.append(part);
         }
+    }
+
+    private static Position last(DurableState state) {
+        return state.entries().isEmpty()
+                ? new Position(state.snapshot().term(), state.snapshot().index())
+                : new Position(
+                        state.entries().getLast().term(),
+                        state.entries().getLast().index());
+    }
+
+    /// The store after all entries of a journal, committed or not.
+    Store store(Journal journal) {
+        return store(state(open(journal)));
+    }
+
+    private static Store store(DurableState state) {
+        var machine = new StateMachine(state.snapshot());
+        state.entries().forEach(machine::apply);
+        return machine.store();
+    }
+
+    /// Writes the keys of a journal to a backup file, if it has any.
+    ///
+    /// @param diverged whether it has changes that the later group lacks
+    Optional<Path> save(Journal journal, DurableState state, boolean diverged) throws IOException {
+        Backup backup = Backup.of(store(state));
+        return backup.keys().isEmpty() && !diverged
+                ? Optional.empty()
+                : Optional.of(saved.journal(journal.group() + "-" + journal.mark(), diverged, backup));
     }
 
     /// @throws network.mycelium.storage.StorageException if it is damaged

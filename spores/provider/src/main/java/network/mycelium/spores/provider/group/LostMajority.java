@@ -10,13 +10,19 @@ import network.mycelium.spores.provider.surroundings.Surroundings.Neighbour;
 final class LostMajority {
     private LostMajority() {}
 
-    static String told(Configuration group, Surroundings network) {
+    /// The names of the voters that are not heard.
+    static List<String> silent(Configuration group, Surroundings network) {
         List<String> here = network.neighbours().stream().map(Neighbour::peer).toList();
-        List<String> silent = group.voters().stream()
+        return group.voters().stream()
                 .map(Peers::node)
                 .filter(peer -> !here.contains(peer))
                 .map(network::name)
+                .sorted()
                 .toList();
+    }
+
+    static String told(Configuration group, Surroundings network) {
+        List<String> silent = silent(group, network);
         int voters = group.voters().size();
         return "it has no majority, so it writes nothing: %d of %d members must answer%s. %s"
                 .formatted(

@@ -26,10 +26,13 @@ import network.mycelium.spores.provider.raft.Peers;
 /// 3. Who is silent keeps its place for a grace time, so that a restart moves nothing.
 /// 4. A newcomer gets the log first, as a learner, and then votes in place of one that leaves. One at a time.
 /// 5. No change leaves a majority of voters that are not there.
+/// 6. Of three voters, one that is only silent leaves only for a replacement: two tolerate no failure, while three
+/// tolerate another one as soon as it is back.
 ///
 /// Time is handed in, in milliseconds of a clock that only grows. One thread at a time.
 final class Membership {
     private static final int LARGE = 50;
+    private static final int MIN_VOTERS = 3;
 
     /// A node that could vote.
     ///
@@ -107,7 +110,8 @@ final class Membership {
                 .filter(member -> !group.voters().contains(member) && here.containsKey(member))
                 .min(Comparator.comparing(member -> !group.learners().contains(member)))
                 .map(newcomer -> welcome(group, newcomer, leaver, gone))
-                .or(() -> leaver.map(member -> new Step(List.of(Change.removed(member)), why(member, gone))))
+                .or(() -> leaver.filter(member -> group.voters().size() > MIN_VOTERS || expelled.test(member))
+                        .map(member -> new Step(List.of(Change.removed(member)), why(member, gone))))
                 .filter(step -> isSafe(group, step.changes(), here.keySet()));
     }
 

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,9 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.status.StatusLine;
 import network.mycelium.spores.core.raft.RaftConfig;
+import network.mycelium.spores.provider.backup.SavedKeys;
 import network.mycelium.spores.provider.raft.Group;
+import network.mycelium.spores.provider.raft.KeyReaper;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
@@ -80,7 +83,12 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         this.lost = Duration.ofSeconds(Math.clamp(config.lost_seconds(), 1, SporesConfig.MAX_GRACE));
         this.keeper = new GroupKeeper(
                 network,
-                new GroupLogs(stores, admin, context.getBundle().getSymbolicName(), new SecureRandom()),
+                new GroupLogs(
+                        stores,
+                        admin,
+                        context.getBundle().getSymbolicName(),
+                        new SecureRandom(),
+                        SavedKeys.of(context)),
                 this::member,
                 new Membership(TimeUnit.SECONDS.toMillis(grace)),
                 PATIENCE,
@@ -108,6 +116,9 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
             boolean busy = false;
             try {
                 busy = keeper.look();
+                Optional<Group> led =
+                        keeper.here().filter(group -> group.status().leads());
+                busy |= led.isPresent() && KeyReaper.run(led.get(), Instant.now());
                 arbitrate();
             } catch (RuntimeException e) {
                 LOG.log(Level.WARNING, "the primary spore was not looked after; it is tried again", e);
@@ -125,7 +136,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         }
         nextArbitration = now + AGAIN.toNanos();
         try {
-            LOG.log(Level.WARNING, "the primary spore lost its majority: {0}", keeper.force(epoch -> {
+            LOG.log(Level.WARNING, "the primary spore lost its majority: {0}", keeper.force(keeper.plan(), epoch -> {
                 try {
                     return place.take(epoch);
                 } catch (IOException e) {
@@ -155,13 +166,23 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         return keeper.objection(held);
     }
 
+    /// What [#force] would do now.
+    ///
+    /// @throws IllegalStateException if there is nothing to force
+    public ForcePlan plan() {
+        return keeper.plan();
+    }
+
     /// Gives the group to what is left of it, by an operator's word.
     ///
     /// @return what to tell him
     /// @throws IllegalStateException if there is nothing to force, or nobody to go on
     /// @throws IdentityException if this node may not say that
-    public String force() throws IdentityException {
-        return keeper.force(epoch -> {
+    public String force(ForcePlan confirmed) throws IdentityException {
+        if (!plan().founding().equals(confirmed.founding())) {
+            throw new IllegalStateException("The group has changed meanwhile. Run `spore force` again.");
+        }
+        return keeper.force(confirmed, epoch -> {
             EpochArbiter place = arbiter;
             try {
                 // His word counts also where the place cannot be reached.

@@ -30,7 +30,7 @@ final class Restarts {
                 .filter(voter -> !here.contains(voter))
                 .findFirst();
         if (silent.isPresent()) {
-            return Optional.of("another node that votes in the primary spore is not there");
+            return Optional.of("another node that votes in the primary spore is not there: see `spore members`");
         }
         return held.filter(time -> time.compareTo(SETTLED) >= 0).isPresent()
                 ? Optional.empty()

@@ -1,9 +1,11 @@
 package network.mycelium.spores.provider.group;
 
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.spores.core.raft.DurableState;
 import network.mycelium.spores.provider.group.GroupLogs.Journal;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.Reports;
@@ -29,6 +31,10 @@ final class Succession {
                 .filter(journal -> journal.group().equals(said.group()))
                 .findFirst()
                 .filter(this::isUsable)
+                // The first member may have died while it wrote the beginning.
+                .filter(journal -> journals.size() == 1
+                        || !said.member().equals(journal.member(network))
+                        || logs.hasBegun(journal))
                 .orElseGet(() -> successor(
                         said,
                         journals.stream()
@@ -46,15 +52,23 @@ final class Succession {
             logs.begin(next, said.member(), heir);
             return next;
         }
-        before.forEach(old -> tellDropped(old, said));
         return new Journal(said.group(), logs.newMark());
     }
 
-    private void tellDropped(Journal old, Founding said) {
+    /// Removes the journal of an earlier group, once its keys are in the later group or in a backup file. Otherwise it
+    /// stays, and the next start tries again.
+    void retire(Journal old, Founding said) {
         try {
-            DroppedTail.tell(old.group(), said, logs.state(logs.open(old)));
-        } catch (StorageException e) {
-            LOG.log(Level.WARNING, "what was in the journal of the group " + old.group() + " cannot be told", e);
+            if (!said.member().equals(old.member(network))) {
+                DurableState state = logs.state(logs.open(old));
+                DroppedTail.tell(old.group(), said, state);
+                logs.save(old, state, DroppedTail.diverges(old.epoch(), said, state))
+                        .ifPresent(file -> LOG.log(
+                                Level.WARNING, "the keys of the group {0} are saved in {1}", old.group(), file));
+            }
+            logs.remove(old);
+        } catch (IOException | StorageException e) {
+            LOG.log(Level.WARNING, "the journal of the group " + old.group() + " stays: its keys cannot be saved", e);
         }
     }
 

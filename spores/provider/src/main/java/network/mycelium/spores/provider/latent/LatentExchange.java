@@ -206,6 +206,9 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     @Override
     public void handle(Stream stream) throws IOException {
         PeerId peer = stream.peer();
+        if (!members.test(peer)) {
+            throw new IOException(peer + " is not a member with at least read-only access");
+        }
         synchronized (answering) {
             if (answering.merge(peer, 1, Integer::sum) > MAX_STREAMS) {
                 answering.merge(peer, -1, Integer::sum);

@@ -11,6 +11,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
 
 /// Who belongs to the network and who is heard, as a node knows it. Safe from any thread.
 public interface Members extends Predicate<PeerId> {
@@ -44,7 +45,7 @@ public interface Members extends Predicate<PeerId> {
             public boolean test(PeerId peer) {
                 if (System.nanoTime() - loaded >= RELOAD) {
                     known = identity.members().stream()
-                            .filter(member -> !member.revoked())
+                            .filter(member -> !member.revoked() && member.access() != Access.RESTRICTED)
                             .map(Member::peer)
                             .collect(Collectors.toUnmodifiableSet());
                     loaded = System.nanoTime();

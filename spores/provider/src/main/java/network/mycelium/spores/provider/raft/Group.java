@@ -23,6 +23,7 @@ import network.mycelium.spores.core.raft.Answer.Refused;
 import network.mycelium.spores.core.raft.DurableState;
 import network.mycelium.spores.core.raft.Entry;
 import network.mycelium.spores.core.raft.JournalRecord;
+import network.mycelium.spores.core.raft.MemberProgress;
 import network.mycelium.spores.core.raft.Message;
 import network.mycelium.spores.core.raft.Raft;
 import network.mycelium.spores.core.raft.RaftConfig;
@@ -52,23 +53,6 @@ public final class Group implements Raft.Output, AutoCloseable {
     private static final long COUNT_MILLIS = 1_000;
     private static final Logger LOG = System.getLogger(Group.class.getName());
 
-    /// It did not happen, or nobody knows whether it did.
-    public static final class UnavailableException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        UnavailableException(String message) {
-            super(message);
-        }
-    }
-
-    /// An entry, by which logs compare: the later term counts, then the later index.
-    public record Position(long term, long index) implements Comparable<Position> {
-        @Override
-        public int compareTo(Position other) {
-            return term == other.term ? Long.compare(index, other.index) : Long.compare(term, other.term);
-        }
-    }
-
     private final String name;
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>(MAX_EVENTS);
     private final Requests requests = new Requests();
@@ -82,6 +66,7 @@ public final class Group implements Raft.Output, AutoCloseable {
     /// Since when no leader is known; 0 while one is.
     private volatile long leaderless = now();
     private volatile Position last;
+    private volatile long behindMillis;
     private final StateMachine machine;
     private final Compaction compaction;
     private long counted;
@@ -162,6 +147,7 @@ public final class Group implements Raft.Output, AutoCloseable {
                 countTime();
                 raft.flush();
                 compaction.look();
+                behindMillis = raft.behindMillis();
                 if (last.index() != raft.last() || last.term() != raft.lastTerm()) {
                     last = new Position(raft.lastTerm(), raft.last());
                 }
@@ -266,6 +252,21 @@ public final class Group implements Raft.Output, AutoCloseable {
     public Duration silence() {
         long since = leaderless;
         return Duration.ofMillis(since == 0 ? 0 : now() - since);
+    }
+
+    /// How old this node's store may be: for so long it has heard no leader, or has lacked committed entries.
+    public Duration age() {
+        return Duration.ofMillis(Math.max(silence().toMillis(), behindMillis));
+    }
+
+    /// See [Raft#progress].
+    public CompletableFuture<List<MemberProgress>> progress() {
+        return readLocal(store -> raft.progress(now()));
+    }
+
+    /// Whether two processes send messages under this member's name.
+    public boolean isCloned(String member) {
+        return peers.clones.isCloned(member, now());
     }
 
     /// The last entry that this node has, committed or not. Of those that are left without a majority, who has
@@ -380,6 +381,12 @@ public final class Group implements Raft.Output, AutoCloseable {
         } else if (leaderless == 0) {
             leaderless = now();
         }
+    }
+
+    @Override
+    public void rolledBack(String member, long acknowledged, long has) {
+        String message = "the disk of %s was rolled back from entry %d to %d; it gets the log again";
+        LOG.log(Level.WARNING, message.formatted(member, acknowledged, has));
     }
 
     /// Leaves the group's log as it is; the member can start again.

@@ -13,6 +13,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,6 +48,8 @@ public final class Peers implements AutoCloseable {
     private final Consumer<String> lost;
     private final Map<String, Outbox> outboxes = new ConcurrentHashMap<>();
     private final AutoCloseable offer;
+    private final AtomicLong streams = new AtomicLong();
+    final CloneDetector clones = new CloneDetector();
     private volatile boolean closed;
 
     /// @param admitted whose messages are read
@@ -100,15 +103,18 @@ public final class Peers implements AutoCloseable {
         if (!peer(from).equals(stream.peer())) {
             throw new IOException(stream.peer() + " says that it is " + from);
         }
+        long number = streams.incrementAndGet();
         try {
             for (byte[] message = Delimited.readOrEnd(in, MAX_MESSAGE);
                     message != null && !closed;
                     message = Delimited.readOrEnd(in, MAX_MESSAGE)) {
+                clones.received(from, number, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
                 received.accept(from, MessageCodec.decode(message));
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(from + " sends what is no message: " + e.getMessage(), e);
         } finally {
+            clones.closed(from, number);
             lost.accept(from);
         }
     }

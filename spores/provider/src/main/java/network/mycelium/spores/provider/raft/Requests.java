@@ -8,7 +8,6 @@ import network.mycelium.spores.core.raft.Answer.Accepted;
 import network.mycelium.spores.core.raft.Entry;
 import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Store;
-import network.mycelium.spores.provider.raft.Group.UnavailableException;
 
 /// Who waits for the group. One thread at a time; the core bounds how many there are.
 final class Requests {

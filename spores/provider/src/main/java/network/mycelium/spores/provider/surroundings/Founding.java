@@ -3,8 +3,8 @@ package network.mycelium.spores.provider.surroundings;
 import java.util.regex.Pattern;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.core.wire.Fields;
-import network.mycelium.spores.provider.raft.Group.Position;
 import network.mycelium.spores.provider.raft.Peers;
+import network.mycelium.spores.provider.raft.Position;
 
 /// That a group begins, as the network's operators say: the body of the statement about [#KIND] and [#KEY]. A
 /// later epoch takes the place of all groups before, whoever still belongs to one.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import network.mycelium.spores.provider.raft.Group.Position;
+import network.mycelium.spores.provider.raft.Position;
 
 /// What a node tells the network of its part in the primary spore. People read it, too, in `network nodes`.
 ///

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.raft.membership.Configuration;
-import network.mycelium.spores.provider.raft.Group.Position;
 import network.mycelium.spores.provider.raft.Peers;
+import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
 
 /// What the nodes that are heard tell of one group.

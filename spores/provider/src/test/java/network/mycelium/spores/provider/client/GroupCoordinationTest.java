@@ -24,6 +24,7 @@ import network.mycelium.spores.Range;
 import network.mycelium.spores.Session;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Condition.Unchanged;
+import network.mycelium.spores.Transaction.Operation.Delete;
 import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Watch;
@@ -320,5 +321,44 @@ class GroupCoordinationTest {
                 .hasMessageContaining("divide it")
                 .satisfies(e -> assertThat(e.kind()).isEqualTo(Kind.INVALID));
         assertThat(failure(() -> coordination.put("", new byte[1])).kind()).isEqualTo(Kind.INVALID);
+    }
+
+    @Test
+    void locks_are_apart_from_keys_and_from_locks_with_longer_names() throws Exception {
+        Coordination coordination = outside(1);
+        try (Session first = coordination.open(LONG);
+                Session second = coordination.open(LONG)) {
+            coordination.put("jobs/" + second.id(), bytes("a key"));
+            first.lock("jobs/backup", bytes("first"), LONG);
+            assertThat(second.lock("jobs", bytes("second"), Duration.ZERO).isHeld())
+                    .isTrue();
+            assertThat(coordination.holder("jobs").orElseThrow().text()).isEqualTo("second");
+            assertThat(coordination.get("jobs/" + second.id()).orElseThrow().text())
+                    .isEqualTo("a key");
+
+            coordination.commit(Transaction.of(new Delete(Range.prefix("jobs"))));
+            assertThat(failure(() -> second.lock("jobs/backup", bytes("second"), Duration.ZERO)))
+                    .hasMessageContaining("held by first");
+        }
+    }
+
+    @Test
+    void a_lock_excludes_sessions_that_queue_as_earlier_versions_do() throws Exception {
+        Coordination coordination = outside(1);
+        try (Session earlier = coordination.open(LONG);
+                Session present = coordination.open(LONG)) {
+            Transaction join = Transaction.of(new Put("db/" + earlier.id(), bytes("earlier"), true));
+            earlier.commit(join);
+            assertThat(failure(() -> present.lock("db", bytes("present"), Duration.ZERO)))
+                    .hasMessageContaining("held by earlier");
+
+            coordination.delete("db/" + earlier.id());
+            Lock lock = present.lock("db", bytes("present"), LONG);
+            earlier.commit(join);
+            KeyValue seen =
+                    Lock.holder(coordination.read(Lock.range("db"), 10).keys()).orElseThrow();
+            assertThat(seen.text()).isEqualTo("present");
+            assertThat(seen.created()).isEqualTo(lock.token());
+        }
     }
 }

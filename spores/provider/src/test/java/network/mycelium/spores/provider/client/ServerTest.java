@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -12,7 +14,9 @@ import network.mycelium.node.command.Access;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
+import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation.Delete;
+import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.Command.Advance;
@@ -20,15 +24,21 @@ import network.mycelium.spores.core.store.Command.Close;
 import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Command.Elapsed;
 import network.mycelium.spores.core.store.Command.Open;
+import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Expiry;
 import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.core.store.Result.Reason;
 import network.mycelium.spores.core.store.Result.Refused;
+import network.mycelium.spores.core.store.Store;
+import network.mycelium.spores.core.store.SystemKeys;
+import network.mycelium.spores.provider.access.AccessRules;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Elsewhere;
 import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Answer.Refusal;
 import network.mycelium.spores.provider.client.Request.Inspect;
+import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
 import network.mycelium.spores.provider.client.Request.Submit;
 import network.mycelium.spores.provider.client.Request.Transfer;
@@ -105,7 +115,8 @@ class ServerTest {
         assertThat(refused(submit(MEMBER, new Advance(1_000)))).isEqualTo(Kind.DENIED);
         assertThat(refused(ask(MEMBER, new Transfer("")))).isEqualTo(Kind.DENIED);
         assertThat(submit(OPERATOR, new Advance(1_000))).isInstanceOf(Changed.class);
-        assertThat(((Inspected) ask(READER, new Inspect())).state().revision()).isEqualTo(1_000);
+        assertThat(((Inspected) ask(READER, new Inspect(true))).state().revision())
+                .isEqualTo(1_000);
         assertThat(refused(ask(OPERATOR, new Transfer("")))).isEqualTo(Kind.INVALID);
         var free = new Commit(1, 1, 1, Transaction.of(new Delete(Range.prefix("fences/"))));
         assertThat(refused(submit(MEMBER, free))).isEqualTo(Kind.DENIED);
@@ -149,9 +160,82 @@ class ServerTest {
     @Test
     void a_node_that_has_no_part_in_the_group_says_so() throws Exception {
         var outside = new Server(group.seenBy(READER), peer -> Access.FULL);
-        assertThat(outside.answer(TestGroup.id(1), new Inspect()))
+        assertThat(outside.answer(TestGroup.id(1), new Inspect(true)))
                 .isInstanceOfSatisfying(
                         Elsewhere.class,
                         elsewhere -> assertThat(elsewhere.why()).contains("no part in the group"));
+    }
+
+    private long sequence;
+
+    private long open(int from) throws IOException {
+        return ((Done) ((Changed) submit(from, new Open(600_000))).result()).revision();
+    }
+
+    private Answer commit(int from, long session, Transaction transaction) throws IOException {
+        return submit(from, new Commit(session, ++sequence, sequence, transaction));
+    }
+
+    @Test
+    void a_rule_guards_a_prefix_with_its_locks_and_deadlines() throws Exception {
+        long member = open(MEMBER);
+        Put rule = new AccessRules.Rule("db/", Access.STANDARD, Access.FULL).put();
+        assertThat(refused(commit(MEMBER, member, Transaction.of(rule)))).isEqualTo(Kind.DENIED);
+        commit(OPERATOR, open(OPERATOR), Transaction.of(rule));
+
+        for (Request request : List.of(
+                new Read(Range.of("db/password"), 1, false),
+                new Read(Range.prefix(""), 1, true),
+                new Poll(Range.prefix("d"), 0, 0))) {
+            assertThat(refused(ask(READER, request))).isEqualTo(Kind.DENIED);
+            assertThat(ask(MEMBER, request)).isNotInstanceOf(Refusal.class);
+        }
+        assertThat(ask(READER, new Read(Range.prefix("app/"), 1, false))).isInstanceOf(Found.class);
+        for (Transaction write : List.of(
+                Transaction.of(Put.text("db/a", "1")),
+                Transaction.when(new Unchanged("a", 1)).otherwise(new Delete(Range.prefix("d"))),
+                Transaction.of(Expiry.of("db/a", Instant.EPOCH)),
+                new Contest("db").join(member, new byte[0]))) {
+            assertThat(refused(commit(MEMBER, member, write))).isEqualTo(Kind.DENIED);
+        }
+        assertThat(commit(MEMBER, member, Transaction.of(Put.text("app/a", "1"), Expiry.of("app/a", Instant.EPOCH))))
+                .isInstanceOf(Changed.class);
+    }
+
+    @Test
+    void a_member_touches_neither_the_managers_nor_the_lock_of_another() throws Exception {
+        long member = open(MEMBER);
+        long other = open(OTHER);
+        var lock = new Contest("jobs");
+        assertThat(commit(OTHER, other, lock.join(other, new byte[0]))).isInstanceOf(Changed.class);
+        for (Transaction write : List.of(
+                Transaction.of(new Delete(Range.prefix("managers/"))),
+                Transaction.when(new Unchanged("managers/network", 0)).then(Put.text("managers/network", "me")),
+                Transaction.of(Expiry.of("managers/network", Instant.EPOCH)),
+                Transaction.of(new Delete(SystemKeys.ALL)),
+                lock.leave(other, 1))) {
+            assertThat(refused(commit(MEMBER, member, write))).isEqualTo(Kind.DENIED);
+        }
+        assertThat(commit(OTHER, other, lock.leave(other, 1))).isInstanceOf(Changed.class);
+    }
+
+    @Test
+    void results_that_sessions_keep_are_limited_in_bytes() {
+        var store = new Store(Store.Limits.DEFAULT);
+        store.apply(new Open(1_000));
+        store.apply(new Commit(1, 1, 1, Transaction.of(new Put("a", new byte[1 << 20], false))));
+        var admission = new Admission("peer", Access.FULL, false);
+        Transaction read = Transaction.of(new Get(Range.of("a"), 1));
+        for (int number = 2; number < 65; number++) {
+            var commit = new Commit(1, number, 1, read);
+            assertThat(admission.refusal(store, new Submit(commit))).isEmpty();
+            store.apply(commit);
+        }
+        assertThat(admission.refusal(store, new Submit(new Commit(1, 65, 1, read))))
+                .isPresent();
+        assertThat(admission.refusal(store, new Submit(new Commit(1, 64, 1, read))))
+                .isEmpty();
+        assertThat(admission.refusal(store, new Submit(new Commit(1, 65, 65, read))))
+                .isEmpty();
     }
 }

@@ -193,4 +193,12 @@ class PrimaryFencingTest {
                         FencingException.class, e -> assertThat(e.kind()).isEqualTo(FencingException.Kind.UNAVAILABLE));
         assertThatThrownBy(() -> alone.renew(grant)).isInstanceOf(FencingException.class);
     }
+
+    @Test
+    void tokens_grow_when_revisions_outgrow_a_grant() throws Exception {
+        Grant before = await(brief, "a");
+        TestClients.on(group, 9).advance(Grant.MAX_NUMBER + 1, SOON);
+        Grant after = await(brief, "b");
+        assertThat(after.token()).isGreaterThan(before.token());
+    }
 }

@@ -12,7 +12,7 @@ import network.mycelium.spores.core.raft.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.StoreCodec;
-import network.mycelium.spores.provider.raft.Group.Position;
+import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.TestGroup;
 import network.mycelium.spores.provider.surroundings.Founding;
 import org.junit.jupiter.api.Test;

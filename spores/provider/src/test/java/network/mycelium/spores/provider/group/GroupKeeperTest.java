@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.core.store.Store;
+import network.mycelium.spores.core.store.SystemKeys;
+import network.mycelium.spores.provider.backup.Backup;
 import network.mycelium.spores.provider.group.TestNodes.Node;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
@@ -113,7 +116,7 @@ class GroupKeeperTest {
                         .contains("2 of 2 members must answer", "silent: node" + dead.number, "spore force"));
         assertThat(left.keeper.isLost(java.time.Duration.ofSeconds(1))).isTrue();
         assertThat(left.keeper.isLost(Duration.ofMillis(1))).isTrue();
-        left.keeper.force(epoch -> epoch == 2);
+        left.keeper.force(left.keeper.plan(), epoch -> epoch == 2);
         assertThat(nodes.get("a")).contains("1");
         nodes.put("a", "2");
         assertThat(left.keeper.here().orElseThrow().readLocal(Store::revision).get(10, TimeUnit.SECONDS))
@@ -235,5 +238,108 @@ class GroupKeeperTest {
         await().atMost(SOON)
                 .untilAsserted(() ->
                         assertThat(nodes.leader().keeper.members()).hasSize(3).doesNotContain(out.id));
+    }
+
+    private static void delete(Path directory) throws Exception {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static long revision(Node node) throws Exception {
+        return node.keeper.here().orElseThrow().read(Store::revision).get(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void members_save_the_keys_that_a_forced_empty_group_lacks() throws Exception {
+        grow(3);
+        nodes.put("a", "1");
+        Node founder = nodes.all.getFirst();
+        Node other = nodes.all.getLast();
+        await().atMost(SOON)
+                .until(() -> other.keeper
+                                .here()
+                                .orElseThrow()
+                                .readLocal(Store::revision)
+                                .get()
+                        == 1);
+        for (Node node : nodes.all) {
+            node.kill();
+        }
+        delete(founder.home());
+        founder.start();
+        await().atMost(SOON).until(() -> founder.keeper.report().isPresent());
+
+        ForcePlan plan = founder.keeper.plan();
+        assertThat(plan.isEmpty()).isTrue();
+        assertThat(plan.preview().get()).contains("begins with no keys");
+        founder.keeper.force(plan, epoch -> true);
+        long first = revision(nodes.leader());
+        assertThat(first).isGreaterThan(1_000_000_000);
+        nodes.all.subList(1, 3).forEach(Node::start);
+        nodes.awaitVoters(3);
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(other.saved().diverged()).hasSize(1));
+        assertThat(Backup.read(other.saved().diverged().getFirst()).keys())
+                .extracting(key -> key.key() + "=" + key.text())
+                .containsExactly("a=1");
+        await().atMost(SOON)
+                .until(() -> other.keeper
+                                .here()
+                                .orElseThrow()
+                                .readLocal(Store::revision)
+                                .get()
+                        == first);
+    }
+
+    @Test
+    void a_forced_minority_shows_its_cost_and_the_majority_saves_what_it_acknowledged() throws Exception {
+        grow(3);
+        nodes.put("before", "1");
+        Node alone = nodes.all.getFirst();
+        await().atMost(SOON)
+                .until(() -> alone.keeper
+                                .here()
+                                .orElseThrow()
+                                .readLocal(Store::revision)
+                                .get()
+                        == 1);
+        alone.kill();
+        nodes.put("during", "2");
+        List<Node> majority = nodes.all.subList(1, 3);
+        for (Node node : majority) {
+            node.kill();
+        }
+        alone.start();
+        await().atMost(SOON).until(() -> alone.keeper.why().contains("no majority"));
+
+        ForcePlan plan = alone.keeper.plan();
+        assertThat(plan.preview().get())
+                .contains("Unreachable voters: node2, node3 (2 of 3)", "log of node1", "1 keys, revision 1");
+        alone.keeper.force(plan, epoch -> true);
+        assertThat(nodes.get("during")).isEmpty();
+        majority.forEach(Node::start);
+
+        for (Node node : majority) {
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(node.saved().diverged()).hasSize(1));
+            assertThat(Backup.read(node.saved().diverged().getFirst()).keys())
+                    .extracting(KeyValue::key)
+                    .containsExactly("before", "during");
+        }
+    }
+
+    @Test
+    void a_node_that_an_operator_removed_stays_out_although_it_runs() throws Exception {
+        grow(3);
+        Node out = nodes.leader();
+        nodes.put(SystemKeys.REMOVED + out.id, "node");
+        nodes.awaitVoters(2);
+        Node spare = nodes.add();
+        nodes.awaitVoters(3);
+        assertThat(nodes.leader().keeper.members()).contains(spare.id).doesNotContain(out.id);
     }
 }

@@ -35,6 +35,33 @@ class MembershipTest {
             group.stop(gone);
             group.seconds(GRACE + 5);
         }
+        assertThat(group.voters()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void the_third_voter_keeps_its_place_until_there_is_a_replacement() {
+        group.add("a", "b", "c");
+        group.settle();
+        group.stop("c");
+        group.seconds(10 * GRACE);
+        group.stop("b");
+        group.start("c");
+        assertThat(group.hasMajority()).isTrue();
+
+        group.seconds(10 * GRACE);
+        assertThat(group.voters()).containsExactly("a", "b", "c");
+        group.add("d");
+        group.settle();
+        assertThat(group.voters()).containsExactly("a", "c", "d");
+    }
+
+    @Test
+    void an_operator_can_remove_the_third_voter() {
+        group.add("a", "b", "c");
+        group.settle();
+        group.stop("c");
+        group.expelled.add("c");
+        group.settle();
         assertThat(group.voters()).containsExactly("a", "b");
     }
 

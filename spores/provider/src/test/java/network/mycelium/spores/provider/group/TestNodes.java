@@ -24,6 +24,7 @@ import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Result.Done;
+import network.mycelium.spores.provider.backup.SavedKeys;
 import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
@@ -74,11 +75,15 @@ final class TestNodes implements AutoCloseable {
             return folder.resolve("node" + number);
         }
 
+        SavedKeys saved() {
+            return new SavedKeys(home().resolve("saved"));
+        }
+
         synchronized Node start() {
             stores = TestStores.in(home(), BUNDLE);
             var kept = new GroupKeeper(
                     this,
-                    new GroupLogs(stores.stores(), stores.admin(), BUNDLE, SALTS),
+                    new GroupLogs(stores.stores(), stores.admin(), BUNDLE, SALTS, saved()),
                     (group, name, log) -> Group.join(host, group, name, log, CONFIG, peer -> true),
                     new Membership(GRACE_MILLIS),
                     Duration.ofSeconds(2),

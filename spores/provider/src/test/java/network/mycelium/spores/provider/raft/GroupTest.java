@@ -28,7 +28,6 @@ import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.Result.Done;
-import network.mycelium.spores.provider.raft.Group.UnavailableException;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
 import network.mycelium.testing.Seeds;

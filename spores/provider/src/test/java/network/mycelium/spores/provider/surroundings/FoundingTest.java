@@ -10,7 +10,7 @@ import java.util.Random;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
-import network.mycelium.spores.provider.raft.Group.Position;
+import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.TestGroup;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
 import network.mycelium.testing.Seeds;

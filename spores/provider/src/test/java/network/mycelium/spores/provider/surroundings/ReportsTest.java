@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
-import network.mycelium.spores.provider.raft.Group.Position;
+import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
 import network.mycelium.spores.provider.surroundings.Reports.Survivor;
 import network.mycelium.spores.provider.surroundings.Reports.Told;

@@ -13,6 +13,7 @@ import network.mycelium.simulation.Links.Conditions;
 import network.mycelium.simulation.Machine;
 import network.mycelium.simulation.RandomFaults;
 import network.mycelium.simulation.Scenario;
+import network.mycelium.spores.core.raft.JournalRecord;
 import network.mycelium.spores.core.raft.RaftConfig;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.StoreCodec;
@@ -73,6 +74,36 @@ class RaftScheduleTest {
             assertThat(group.node(4).machine.isUp()).isFalse();
             assertThat(group.leader().orElseThrow().status().configuration().voters())
                     .containsExactlyInAnyOrder("1", "2", "5", "6", "7");
+        });
+    }
+
+    @Test
+    void a_voter_whose_disk_was_rolled_back_catches_up_and_counts_again() {
+        Seeds.each(20, seed -> {
+            RaftSimulation group = group(seed, 3, false);
+            group.rollsBack = true;
+            group.snapshotEvery = seed % 2 == 0 ? 50 : 100_000;
+            group.run(Duration.ofSeconds(4));
+            SimulatedNode leader = group.leader().orElseThrow();
+            SimulatedNode victim = group.node(leader.machine.number() % 3 + 1);
+            SimulatedNode third = group.node(victim.machine.number() % 3 + 1);
+            List<JournalRecord> copy = victim.copyDisk();
+            group.run(Duration.ofSeconds(4));
+            if (seed % 3 == 0) {
+                group.stopClients();
+                group.run(Duration.ofSeconds(1));
+            }
+            long written = leader.state().index();
+
+            victim.rollBack(copy);
+            third.machine.crash();
+            group.run(Duration.ofSeconds(2));
+            leader.ask(raft -> raft.propose(StoreCodec.encode(new Command.Elapsed(1))));
+            group.run(Duration.ofSeconds(1));
+
+            assertThat(leader.rollbacksSeen).isOne();
+            assertThat(victim.state().index()).isGreaterThan(written);
+            group.play(Scenario.parse("1ms start " + third.name));
         });
     }
 

@@ -38,6 +38,7 @@ final class RaftSimulation {
             List.of(new Checker.OneLeaderPerTerm(), new Checker.SameHistory(), new Checker.TermsGrow());
     final Faults faults;
     int snapshotEvery = 50;
+    boolean rollsBack;
     private final Links links;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<Operation> history = new ArrayList<>();
@@ -220,6 +221,9 @@ final class RaftSimulation {
             stopClients();
             run(config.electionTimeout().multipliedBy(10));
             checkConverged();
+            if (!rollsBack && nodes.stream().anyMatch(node -> node.rollbacksSeen > 0)) {
+                throw new AssertionError("a rollback was reported, and there was none");
+            }
             Linearizability.check(history);
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\nin the scenario\n" + scenario, e);

@@ -37,6 +37,8 @@ final class SimulatedNode implements Raft.Output {
     private long lastRead;
     private long armed;
     private long compacted;
+    private List<JournalRecord> rollback = List.of();
+    int rollbacksSeen;
 
     SimulatedNode(RaftSimulation group, int number, Configuration founders) {
         this.group = group;
@@ -54,6 +56,11 @@ final class SimulatedNode implements Raft.Output {
         writes.clear();
         reads.clear();
         armed = Long.MAX_VALUE;
+        if (!rollback.isEmpty()) {
+            disk.wipe();
+            disk.append(rollback, () -> {}, why -> machine.crash());
+            rollback = List.of();
+        }
         List<JournalRecord> journal;
         try {
             journal = disk.read();
@@ -74,6 +81,22 @@ final class SimulatedNode implements Raft.Output {
                 now(),
                 this);
         turn(() -> {});
+    }
+
+    List<JournalRecord> copyDisk() {
+        return disk.read();
+    }
+
+    /// Restarts the node from an earlier copy of its disk, as a VM snapshot does.
+    void rollBack(List<JournalRecord> copy) {
+        machine.crash();
+        rollback = copy;
+        machine.start();
+    }
+
+    @Override
+    public void rolledBack(String member, long acknowledged, long last) {
+        rollbacksSeen++;
     }
 
     /// Gives the core one event, and what comes of it its way.

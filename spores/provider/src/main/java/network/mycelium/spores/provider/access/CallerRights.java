@@ -1,0 +1,44 @@
+package network.mycelium.spores.provider.access;
+
+import java.util.Optional;
+import network.mycelium.node.command.Access;
+import network.mycelium.spores.Coordination;
+import network.mycelium.spores.CoordinationException;
+import network.mycelium.spores.Range;
+import network.mycelium.spores.Transaction;
+import network.mycelium.spores.provider.client.Pages;
+
+/// Applies the access rules to the caller of a command. The group only sees the certificate of the node that runs the
+/// command, which may allow more than its caller has.
+///
+/// @param access of the caller
+public record CallerRights(Coordination keys, Access access) {
+    /// @param stale whether the rules may be read without a leader, as the keys will be
+    /// @throws CoordinationException DENIED if the caller may not
+    public void read(Range range, boolean stale) throws CoordinationException {
+        if (access != Access.FULL) {
+            refuse(rules(stale).readDenial(access, range));
+        }
+    }
+
+    /// @throws CoordinationException DENIED if the caller may not
+    public void run(Transaction transaction) throws CoordinationException {
+        if (access == Access.FULL) {
+            return;
+        }
+        if (AccessRules.writes(transaction).map(AccessRules::range).anyMatch(AccessRules::isOperatorsOnly)) {
+            refuse(Optional.of("writing below fences/ and managers/ requires full access"));
+        }
+        refuse(rules(false).denial(access, transaction));
+    }
+
+    private AccessRules rules(boolean stale) throws CoordinationException {
+        return AccessRules.of(new Pages(keys, stale).all(AccessRules.KEYS));
+    }
+
+    private static void refuse(Optional<String> denial) throws CoordinationException {
+        if (denial.isPresent()) {
+            throw new CoordinationException(CoordinationException.Kind.DENIED, denial.get());
+        }
+    }
+}

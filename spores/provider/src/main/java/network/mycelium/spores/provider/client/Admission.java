@@ -1,0 +1,74 @@
+package network.mycelium.spores.provider.client;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.mycelium.node.command.Access;
+import network.mycelium.spores.CoordinationException.Kind;
+import network.mycelium.spores.Transaction.Operation.Get;
+import network.mycelium.spores.core.store.Command.Commit;
+import network.mycelium.spores.core.store.Result;
+import network.mycelium.spores.core.store.Store;
+import network.mycelium.spores.provider.access.AccessRules;
+import network.mycelium.spores.provider.access.ProtectedKeys;
+import network.mycelium.spores.provider.client.Answer.Changed;
+import network.mycelium.spores.provider.client.Answer.Refusal;
+import network.mycelium.spores.provider.client.Request.Poll;
+import network.mycelium.spores.provider.client.Request.Read;
+import network.mycelium.spores.provider.client.Request.Submit;
+
+/// Decides by the store whether a request is served. It runs before a command enters the log, so it is no part of the
+/// replicated state machine.
+///
+/// @param caller its peer id
+/// @param inGroup whether it is a member of the group
+record Admission(String caller, Access access, boolean inGroup) {
+    /// Bytes of results that sessions keep until their clients acknowledge them.
+    static final long MAX_KEPT_RESULTS = 64 << 20;
+
+    /// A smaller result is always kept, so that large ones never block fences.
+    private static final long SMALL_RESULT = 4 << 10;
+
+    /// Whether [#refusal] has anything to check.
+    boolean concerns(Request request) {
+        return access != Access.FULL
+                || request instanceof Submit(Commit commit)
+                        && Stream.concat(
+                                        commit.transaction().then().stream(), commit.transaction().otherwise().stream())
+                                .anyMatch(Get.class::isInstance);
+    }
+
+    Optional<Answer> refusal(Store store, Request request) {
+        // A transaction that was done must get its result, whatever has changed since.
+        if (request instanceof Submit(Commit commit) && store.isRepeated(commit)) {
+            return Optional.empty();
+        }
+        return denial(store, request)
+                .<Answer>map(why -> new Refusal(Kind.DENIED, why))
+                .or(() -> request instanceof Submit(Commit commit) ? overflow(store, commit) : Optional.empty());
+    }
+
+    private Optional<String> denial(Store store, Request request) {
+        if (access == Access.FULL) {
+            return Optional.empty();
+        }
+        AccessRules rules = AccessRules.of(store.get(AccessRules.KEYS, Integer.MAX_VALUE));
+        return switch (request) {
+            case Read read -> rules.readDenial(access, read.range());
+            case Poll poll -> rules.readDenial(access, poll.range());
+            case Submit(Commit commit) ->
+                ProtectedKeys.denial(caller, inGroup, commit).or(() -> rules.denial(access, commit.transaction()));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Answer> overflow(Store store, Commit commit) {
+        long bytes = store.resultBytes(commit.transaction());
+        if (bytes <= SMALL_RESULT || bytes + store.keptResultBytes(commit) <= MAX_KEPT_RESULTS) {
+            return Optional.empty();
+        }
+        return Optional.of(new Changed(new Result.Refused(
+                Result.Reason.FULL,
+                "the transaction reads %d bytes, and all unacknowledged results may take %d: read outside of it"
+                        .formatted(bytes, MAX_KEPT_RESULTS))));
+    }
+}
