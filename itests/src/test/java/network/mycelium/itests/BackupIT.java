@@ -140,7 +140,7 @@ class BackupIT {
             rebuild(network, restored, List.of(sixth), "seventh");
 
             String keys = restored.home.resolve("state/spores/keys").toString();
-            restored.send("spore", "restore", keys).ok();
+            restored.send("spore", "restore", keys, "--yes").ok();
             assertThat(restored.send("spore", "get", "test/key").ok().out()).contains("sixth");
         }
     }

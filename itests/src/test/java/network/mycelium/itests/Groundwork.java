@@ -47,7 +47,12 @@ final class Groundwork {
                     List.of(stop("porch"), stop("anew"), "mycelium --home /tmp/anew up")),
             entry("docs/ipfs.md#Files by their content", List.of(UP, PATIENT, INIT, PHOTOS)),
             entry("ipfs-bundle/README.md#ipfs", List.of(UP, PATIENT, PHOTOS, "mycelium component load ipfs")),
-            entry("docs/spores.md#Load it", List.of(UP, PATIENT, INIT, "mkdir -p /var/backups")),
+            entry(
+                    "docs/spores.md#Load it",
+                    List.of(UP, PATIENT, INIT, join("alder"), join("oak"), "mkdir -p /var/backups")),
+            entry(
+                    "docs/spores.md#When the majority is lost",
+                    List.of(stop("alder"), stop("oak"), "mycelium node health 2>&1 | grep 'silent: alder, oak'")),
             entry("docs/backup.md#Back up a node", List.of(UP, INIT, PASSPHRASE)),
             entry("docs/backup.md#Restore a node", List.of(LOSS)),
             entry(

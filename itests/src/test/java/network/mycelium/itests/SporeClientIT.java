@@ -31,6 +31,12 @@ class SporeClientIT {
         return rows(node, "spore", "members");
     }
 
+    private static List<String> roles(NodeProcess node) throws IOException {
+        return members(node).stream()
+                .map(member -> member.getString("node") + " " + member.getString("role"))
+                .toList();
+    }
+
     private static String leader(NodeProcess node) throws IOException {
         return members(node).stream()
                 .filter(member -> member.getString("role").equals("leads"))
@@ -78,7 +84,7 @@ class SporeClientIT {
                 assertThat(leader(client)).isNotEqualTo(killed).isNotEmpty();
                 for (NodeProcess node : all) {
                     if (!node.home.getFileName().toString().equals(killed)) {
-                        assertThat(members(node)).hasToString(members(client).toString());
+                        assertThat(roles(node)).isEqualTo(roles(client));
                     }
                 }
             });

@@ -205,7 +205,7 @@ class SporeGroupIT {
         await().atMost(SOON)
                 .untilAsserted(
                         () -> assertThat(operator.send("node", "health").err()).contains("spore force"));
-        operator.send("spore", "force").ok();
+        operator.send("spore", "force", "--yes").ok();
         awaitValue(operator, "after a death");
         awaitPut(operator, "forced");
         await().atMost(SOON)
