@@ -15,9 +15,10 @@ final class CloneDetector {
     static final long MEMORY_MILLIS = 15_000;
 
     /// @param stream the latest one
+    /// @param used when that was last used
     /// @param first when an earlier stream was first used after it began; -1 if never
     /// @param last when one was last used
-    private record Sender(long stream, long first, long last) {}
+    private record Sender(long stream, long used, long first, long last) {}
 
     private final Map<String, Sender> senders = new HashMap<>();
 
@@ -25,9 +26,12 @@ final class CloneDetector {
     synchronized void received(String member, long stream, long now) {
         Sender known = senders.get(member);
         if (known == null || stream > known.stream()) {
-            senders.put(member, new Sender(stream, -1, -1));
-        } else if (stream < known.stream()) {
-            senders.put(member, new Sender(known.stream(), known.first() < 0 ? now : known.first(), now));
+            senders.put(member, new Sender(stream, now, -1, -1));
+        } else if (stream == known.stream()) {
+            senders.put(member, new Sender(stream, now, known.first(), known.last()));
+        } else {
+            long first = known.first() < 0 ? now : known.first();
+            senders.put(member, new Sender(known.stream(), known.used(), first, now));
         }
     }
 
@@ -37,6 +41,9 @@ final class CloneDetector {
 
     synchronized boolean isCloned(String member, long now) {
         Sender known = senders.get(member);
-        return known != null && known.last() - known.first() >= OVERLAP_MILLIS && now - known.last() < MEMORY_MILLIS;
+        return known != null
+                && known.first() >= 0
+                && Math.min(known.used(), known.last()) - known.first() >= OVERLAP_MILLIS
+                && now - Math.min(known.used(), known.last()) < MEMORY_MILLIS;
     }
 }
