@@ -14,6 +14,10 @@ enum LogLevel {
     DEBUG(Level.FINE),
     TRACE(Level.FINEST);
 
+    /// Their names are aliases: the log has had them, and `--level` took them.
+    private static final List<Level> JAVA_LEVELS =
+            List.of(Level.SEVERE, Level.CONFIG, Level.FINE, Level.FINER, Level.FINEST);
+
     /// From which on a logger has this level.
     final Level level;
 
@@ -34,6 +38,10 @@ enum LogLevel {
         return Arrays.stream(values())
                 .filter(each -> each.name().equalsIgnoreCase(text))
                 .findFirst()
+                .or(() -> JAVA_LEVELS.stream()
+                        .filter(java -> java.getName().equalsIgnoreCase(text))
+                        .findFirst()
+                        .map(LogLevel::of))
                 .orElseThrow(() ->
                         new UsageException("%s takes %s, not %s.".formatted(what, String.join(", ", names()), text)));
     }
