@@ -299,7 +299,7 @@ final class DeployedHere {
         } catch (LinkageError e) {
             // Else nobody would ever hear why it does not start.
             return failed(State.FAILED, new IllegalStateException("A part of this node is missing: " + e, e), document);
-        } catch (Exception e) {
+        } catch (Exception | StackOverflowError e) {
             return failed(State.FAILED, e, document);
         }
     }
@@ -353,7 +353,7 @@ final class DeployedHere {
         }
     }
 
-    private Duration failed(State state, Exception e, String document) {
+    private Duration failed(State state, Throwable e, String document) {
         LOG.log(Level.DEBUG, "as it was", e);
         return failed(state, e.getMessage() == null ? e.toString() : e.getMessage(), document);
     }
