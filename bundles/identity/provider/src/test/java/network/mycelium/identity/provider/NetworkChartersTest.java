@@ -121,6 +121,15 @@ class NetworkChartersTest extends TestNodes {
                 .matches(s -> new String(s.body(), UTF_8).equals("run"))
                 .matches(s -> s.signers().equals(List.of(founder.swarm.id())));
         assertThat(founder.statements.fallen()).isEmpty();
+
+        withdraw(founder, "greeter");
+        founder.monitor.compact(false);
+        assertThat(founder.statements.find("directive", "greeter")).isEmpty();
+        assertThat(founder.statements.fallen()).extracting(Statement::key).doesNotContain("greeter");
+    }
+
+    private static void withdraw(TestNode node, String key) throws IdentityException {
+        node.statements.publish("directive", key, new byte[] {0x50, 1}, Duration.ofDays(36_500));
     }
 
     @Test
@@ -128,7 +137,10 @@ class NetworkChartersTest extends TestNodes {
         TestNode founder = founder();
         TestNode bob = joined(founder, "bob", Access.STANDARD);
         say(founder, "greeter", "run");
+        withdraw(founder, "removed");
         founder.charters.propose(new Change.Close(), code(0));
+        assertThat(founder.statements.find("directive", "removed")).isEmpty();
+        assertThat(founder.statements.fallen()).isEmpty();
         Charters.Charter present = founder.charters.present();
         assertThat(present.floor()).isEqualTo(present.version());
         assertThat(present.roots()).hasSize(1);

@@ -1,8 +1,10 @@
 package network.mycelium.identity.core.store;
 
 import java.util.Set;
+import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
@@ -14,5 +16,10 @@ import network.mycelium.identity.core.wire.Key;
 public record Held(Document<Statement> document, Set<Key> operators, Set<Key> validators, Set<Hash> roots) {
     public Statement statement() {
         return document.content();
+    }
+
+    /// Whether it is neither a tombstone nor a compaction, so that an operator would miss it.
+    public boolean isObject() {
+        return !Tombstones.isTombstone(statement()) && !statement().kind().equals(Compaction.KIND);
     }
 }

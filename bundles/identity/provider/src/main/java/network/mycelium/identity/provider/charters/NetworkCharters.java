@@ -20,6 +20,7 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.store.Alarm;
+import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.core.store.Holding;
 import network.mycelium.identity.core.store.Limits;
 import network.mycelium.identity.core.store.Outcome;
@@ -79,7 +80,10 @@ public final class NetworkCharters implements Charters {
 
     private static Effect effect(Preview preview) {
         return new Effect(
-                preview.falls().stream().map(MemberView::statement).toList(),
+                preview.falls().stream()
+                        .filter(Held::isObject)
+                        .map(MemberView::statement)
+                        .toList(),
                 preview.comesBack().stream().map(MemberView::statement).toList(),
                 preview.mayBeLost());
     }

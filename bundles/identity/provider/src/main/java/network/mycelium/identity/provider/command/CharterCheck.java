@@ -90,10 +90,18 @@ public final class CharterCheck implements HealthCheck {
         Duration ahead = there == null ? Duration.ZERO : there.ahead();
         if (ahead.abs().compareTo(CLOCK) > 0) {
             problems.add(new Problem(
-                    "this node's clock is %d minutes %s the other members'"
-                            .formatted(ahead.abs().toMinutes(), ahead.isNegative() ? "behind" : "ahead of"),
+                    "this node's clock is %s %s the other members'"
+                            .formatted(rounded(ahead.abs()), ahead.isNegative() ? "behind" : "ahead of"),
                     "set the machine's clock, by NTP"));
         }
+    }
+
+    private static String rounded(Duration offset) {
+        long days = offset.toDays();
+        if (days < 2) {
+            return offset.toMinutes() + " minutes";
+        }
+        return days < 2 * 365 ? days + " days" : days / 365 + " years";
     }
 
     /// One key alone is what its founder chose, and was told.

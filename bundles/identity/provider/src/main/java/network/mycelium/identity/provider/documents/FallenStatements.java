@@ -7,10 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import network.mycelium.identity.core.document.Document;
+import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.core.store.Holding;
+import network.mycelium.identity.core.store.Limits;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
@@ -19,8 +23,8 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// One thread at a time.
 public final class FallenStatements {
     private static final Logger LOG = System.getLogger(FallenStatements.class.getName());
-    /// At the bound the oldest go.
-    static final int MAX = 1_000;
+    /// A whole quota can fall at once. Above this the oldest go.
+    private static final long MAX_BYTES = Limits.QUOTA_BYTES;
 
     /// @param fell when, in milliseconds
     /// @param signers who counted
@@ -66,9 +70,26 @@ public final class FallenStatements {
         }
         fell.forEach(held -> all.add(new Fallen(
                 now, held.document(), held.operators().stream().sorted().toList())));
-        if (all.size() > MAX) {
-            all.subList(0, all.size() - MAX).clear();
+        long size = all.stream().mapToLong(one -> one.document.bytes().length).sum();
+        int dropped = 0;
+        while (size > MAX_BYTES) {
+            size -= all.get(dropped++).document.bytes().length;
         }
+        all.subList(0, dropped).clear();
+        save();
+    }
+
+    /// Forgets what fell in registers that were compacted since, or it would be listed again.
+    void forget(Collection<Held> compacted) {
+        Set<Register> registers =
+                compacted.stream().map(held -> held.statement().register()).collect(Collectors.toSet());
+        if (!registers.isEmpty()
+                && all.removeIf(one -> registers.contains(one.document.content().register()))) {
+            save();
+        }
+    }
+
+    private void save() {
         List<byte[]> records = new ArrayList<>();
         for (Fallen each : all) {
             var one = new ProtoWriter().varint(1, each.fell).bytes(2, each.document.bytes());

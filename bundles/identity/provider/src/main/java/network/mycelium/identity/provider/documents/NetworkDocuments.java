@@ -328,8 +328,10 @@ public final class NetworkDocuments {
             }
         }
         if (charterChanged) {
-            fallen.add(fell, clock.millis());
+            fallen.add(fell.stream().filter(Held::isObject).toList(), clock.millis());
             charterChanged = false;
+        } else {
+            fallen.forget(fell);
         }
         return changes;
     }
