@@ -179,6 +179,7 @@ class ContainerRefusalsIT {
     @Test
     void a_deployment_of_a_hostile_image_says_why_it_does_not_run() throws Exception {
         List<String> traces = network.host(0).traces();
+        List<String> files = imageFiles();
         byte[] layer = new TarMaker().device("disk").bytes();
         network.container(
                         "import",
@@ -197,6 +198,7 @@ class ContainerRefusalsIT {
         network.container("forget", "hostile").ok();
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(network.host(0).traces()).isEqualTo(traces));
+        awaitFiles(files, "undeploy");
     }
 
     @Test

@@ -198,6 +198,7 @@ public final class NetworkDirector implements Director {
                 .decide(components, own, view, phase.hasHeard(), fenced.held())
                 .with(part, components.given(), instances.busy(components.given()));
         fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
+        outcome = SpareNodes.add(outcome, all, view);
         news.log(ignored());
         news.look(all.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         Optional<Instant> maintained = maintenance.until();

@@ -31,8 +31,11 @@ import network.mycelium.containers.runtime.Runtime;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.files.BackupMarks;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
@@ -57,6 +60,8 @@ public final class Engine {
     private final Path home;
     private final String node;
     private final Logins logins;
+    private final NetworkIdentity identity;
+    private final MemberImages members;
     private final Images images;
     private final ServiceAddresses addresses;
     private final Map<String, Unpacked> adopted = new ConcurrentHashMap<>();
@@ -67,7 +72,12 @@ public final class Engine {
     private volatile boolean leavesContainers;
 
     @Activate
-    public Engine(BundleContext context, ContainersConfig config, @Reference Host host, @Reference Presence presence)
+    public Engine(
+            BundleContext context,
+            ContainersConfig config,
+            @Reference Host host,
+            @Reference Presence presence,
+            @Reference NetworkIdentity identity)
             throws ImageFault, IOException {
         this.config = config;
         this.home = Path.of(context.getProperty("mycelium.home")).resolve("state/containers");
@@ -77,12 +87,14 @@ public final class Engine {
         this.fitness = new Fitness(() -> Runtime.probe(home, settings()));
         this.addresses = ServiceAddresses.of(config.services());
         this.logins = new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"));
+        this.identity = identity;
+        this.members = new MemberImages(() -> OtherMember.all(host, identity, presence));
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
                         .with(new RegistrySettings(
                                 logins::of, this::isPlain, RegistrySettings.USUAL.patience(), this::isAllowed))
                         .with(policy(config)),
-                new MemberImages(() -> OtherMember.all(host, presence)));
+                members);
     }
 
     private static long bytes(ContainersConfig config) {
@@ -220,6 +232,27 @@ public final class Engine {
 
     public Images images() {
         return images;
+    }
+
+    /// The images of other members.
+    public MemberImages members() {
+        return members;
+    }
+
+    /// Whether a member has the access that running components requires.
+    public boolean runsComponents(String peer) {
+        return hasAccess(peer, Access.STANDARD);
+    }
+
+    /// Whether other members believe the tags of this node.
+    public boolean isOperator() {
+        return hasAccess(node, Access.FULL);
+    }
+
+    private boolean hasAccess(String peer, Access least) {
+        return identity.member(PeerId.parse(peer))
+                .filter(member -> member.access().compareTo(least) >= 0)
+                .isPresent();
     }
 
     public Logins logins() {

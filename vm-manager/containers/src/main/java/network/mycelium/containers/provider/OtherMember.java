@@ -6,23 +6,32 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import network.mycelium.containers.images.members.Member;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.node.command.Access;
 
 /// A member that may have images, reached by the connection that there is.
-record OtherMember(Host host, PeerId peer) implements Member {
+record OtherMember(Host host, NetworkIdentity identity, PeerId peer) implements Member {
     /// One that is silent for longer is not waited for.
     static final Duration SILENCE = Duration.ofSeconds(20);
 
     /// All that live, but for this node.
-    static List<OtherMember> all(Host host, Presence presence) {
+    static List<OtherMember> all(Host host, NetworkIdentity identity, Presence presence) {
         return presence.present().stream()
                 .map(Presence.Present::peer)
                 .filter(peer -> !peer.equals(host.id()))
-                .map(peer -> new OtherMember(host, peer))
+                .map(peer -> new OtherMember(host, identity, peer))
                 .toList();
+    }
+
+    @Override
+    public boolean isOperator() {
+        return identity.member(peer)
+                .filter(member -> !member.revoked() && member.access() == Access.FULL)
+                .isPresent();
     }
 
     @Override
@@ -52,6 +61,6 @@ record OtherMember(Host host, PeerId peer) implements Member {
 
     @Override
     public String toString() {
-        return peer.brief();
+        return identity.member(peer).map(member -> member.name()).orElseGet(peer::brief);
     }
 }

@@ -19,6 +19,8 @@ import network.mycelium.containers.images.document.PlatformChoice;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.fetch.Members;
 import network.mycelium.containers.images.fetch.Origin;
+import network.mycelium.containers.images.fetch.TagResolver;
+import network.mycelium.containers.images.fetch.TagResolver.Resolution;
 import network.mycelium.containers.images.layout.Imports;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
@@ -47,6 +49,10 @@ public final class Images implements AutoCloseable {
     private final Fetcher members;
     private final Fetcher fetcher;
     private final Signatures signatures;
+    /// Never asks a registry, which need not learn the names of imported images.
+    private final Signatures memberSignatures;
+
+    private final TagResolver tags;
     private volatile ImagePolicy policy;
     private final Workers workers = new Workers();
 
@@ -74,6 +80,8 @@ public final class Images implements AutoCloseable {
         this.fetcher = new Fetcher(
                 store, Stream.concat(known.stream(), Stream.of(registries)).toList());
         this.signatures = new Signatures(store, fetcher);
+        this.memberSignatures = new Signatures(store, members);
+        this.tags = new TagResolver(store, List.of(others), fetcher, registries);
         this.policy = settings.policy();
     }
 
@@ -92,12 +100,17 @@ public final class Images implements AutoCloseable {
         return store;
     }
 
+    /// The copies that this node stores for others.
+    public ImageCopies copies() {
+        return new ImageCopies(store, members, memberSignatures);
+    }
+
     /// This node's images as a registry, which has what members have too; for `RegistryServer`, or any other server.
     public Registry registry() {
         return new Registry(store, Optional.of(members));
     }
 
-    /// Finds an image by its name: here, else with members, else in the registry. Only its documents are fetched.
+    /// Finds an image by its name: here, else as [#renew] does. Only its documents are fetched.
     ///
     /// @throws ImageFault if nobody has it, it is damaged, has nothing for the platform, or may not run here
     public Image find(Reference reference, Platform platform) throws ImageFault {
@@ -106,39 +119,59 @@ public final class Images implements AutoCloseable {
             if (here.isPresent()) {
                 return allowed(image(reference, here.get(), platform));
             }
-            return fetched(reference, platform);
+            return fetched(reference, platform).image();
         } catch (IOException e) {
             throw fault("The image %s cannot be read".formatted(reference.familiar()), e);
         }
     }
 
-    /// Finds an image as others have it now, for tags move. What was given to this node itself stays what it is.
+    /// Finds the image that a name means now. An import on this node comes first; [TagResolver] decides about other
+    /// tags. A digest is asked of members, then of the registry.
     ///
-    /// @throws ImageFault as [#find]; if nobody answers, what is here counts
-    public Image renew(Reference reference, Platform platform) throws ImageFault {
+    /// @throws ImageFault as [#find]
+    public Resolved renew(Reference reference, Platform platform) throws ImageFault {
         try {
-            Optional<Named> here = store.find(reference);
-            if (reference.digest().isPresent() || here.isPresent() && here.get().kept()) {
-                return find(reference, platform);
-            }
-            return fetched(reference, platform);
+            return reference.digest().isPresent() || isImported(reference)
+                    ? new Resolved(find(reference, platform), Optional.empty())
+                    : fetched(reference, platform);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0} cannot be renewed", reference, e);
-            return find(reference, platform);
+            throw fault("The image %s cannot be read".formatted(reference.familiar()), e);
         }
     }
 
-    private Image fetched(Reference reference, Platform platform) throws IOException {
-        Descriptor found = fetcher.find(reference);
-        try (Pin _ = store.pin(List.of(found.digest()))) {
-            Image image = image(reference, found, platform);
-            store.name(reference, found, false);
-            return allowed(image);
+    private boolean isImported(Reference tag) throws IOException {
+        return store.find(tag).filter(Named::kept).isPresent();
+    }
+
+    private Resolved fetched(Reference reference, Platform platform) throws IOException {
+        Resolution found = reference.digest().isPresent()
+                ? new Resolution(fetcher.find(reference), Optional.empty())
+                : tags.resolve(reference);
+        try (Pin _ = store.pin(List.of(found.image().digest()))) {
+            Image image = image(reference, found.image(), platform);
+            store.name(reference, found.image(), false);
+            return new Resolved(allowed(image), found.warning());
+        }
+    }
+
+    /// Fetches the layers of an image without unpacking them, so that members get them from this node.
+    ///
+    /// @throws ImageFault if a layer cannot be had, or there is no room
+    public void fetchLayers(Image image) throws ImageFault {
+        try (Pin _ = store.pin(image.parts())) {
+            for (Descriptor layer : image.layers()) {
+                fetcher.fetch(image.reference(), layer);
+            }
+        } catch (IOException e) {
+            throw fault(
+                    "The image %s cannot be fetched".formatted(image.reference().familiar()), e);
         }
     }
 
     private Image allowed(Image image) throws IOException {
-        signatures.check(image.reference(), image.documents(), policy);
+        Reference name = image.reference();
+        boolean imported = !name.tag().isEmpty() && isImported(name.tagged(name.tag()));
+        (imported ? memberSignatures : signatures).check(name, image.documents(), policy);
         return image;
     }
 
@@ -287,9 +320,7 @@ public final class Images implements AutoCloseable {
     /// @param to where, and by which name
     public void push(Image image, Reference to) throws ImageFault {
         try (Pin _ = store.pin(image.parts())) {
-            for (Descriptor layer : image.layers()) {
-                fetcher.fetch(image.reference(), layer);
-            }
+            fetchLayers(image);
             registries.push(store, image.reference(), to, described(image));
         } catch (IOException e) {
             throw fault(

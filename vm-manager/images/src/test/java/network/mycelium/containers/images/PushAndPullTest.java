@@ -4,22 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.Set;
 import network.mycelium.containers.images.model.Descriptor;
-import network.mycelium.containers.images.model.Digest;
-import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.registry.DebianRegistry;
 import network.mycelium.containers.images.serve.RegistryServer;
-import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.images.trust.TestSigner;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,7 +112,9 @@ class PushAndPullTest {
         Path layout = TestLayouts.busybox(home);
         var signer = new TestSigner();
         try (var here = new Images(home.resolve("here"), QUOTA);
-                var there = new Images(signed(home.resolve("there"), signer), new Direct(here.store()));
+                var there = new Images(
+                        signed(home.resolve("there"), signer),
+                        DirectMember.source(new DirectMember("here", here, true)));
                 var none = new Images(home.resolve("none"), QUOTA);
                 var registry = none.registry();
                 var server = new RegistryServer(0, registry::answer)) {
@@ -138,7 +134,8 @@ class PushAndPullTest {
         Path layout = TestLayouts.busybox(home);
         Reference name = Reference.parse("web:1");
         try (var here = new Images(home.resolve("here"), QUOTA);
-                var there = new Images(home.resolve("there"), QUOTA, new Direct(here.store()))) {
+                var there = new Images(
+                        home.resolve("there"), QUOTA, DirectMember.source(new DirectMember("here", here, true)))) {
             here.importFrom(layout, name);
             Image image = there.importFrom(layout, name);
             for (Descriptor layer : image.layers()) {
@@ -150,25 +147,6 @@ class PushAndPullTest {
             try (Unpacked unpacked = there.unpack(image)) {
                 assertThat(unpacked.layers()).hasSize(2);
             }
-        }
-    }
-
-    /// A member without a network in between.
-    private record Direct(ImageStore store) implements ImageSource {
-        @Override
-        public Optional<InputStream> open(Digest digest, long offset) throws IOException {
-            Optional<Path> file = store.blob(digest);
-            if (file.isEmpty()) {
-                return Optional.empty();
-            }
-            InputStream in = Files.newInputStream(file.get());
-            in.skipNBytes(offset);
-            return Optional.of(in);
-        }
-
-        @Override
-        public Optional<Descriptor> find(Reference reference) throws IOException {
-            return store.described(reference);
         }
     }
 

@@ -15,6 +15,7 @@ import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.image.ImageHolders;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.Volumes;
@@ -121,15 +122,17 @@ public final class DeployCommands implements CommandGroup {
         boolean whole = a.has("--file");
         Optional<DiskOrder> order =
                 a.has(DeploymentWords.NEW_DISK) ? MachineChanges.order(Optional.empty()) : Optional.empty();
+        var warnings = new DeployWarnings(a, out);
+        var pinning = new Pinning(engine, directing, !a.has("--dry-run"), warnings::add);
         if (a.has("--dry-run")) {
             return explained(directing.directive(
-                    machines.check(wanted(fields, whole), order).document()));
+                    machines.check(wanted(fields, whole, pinning), order).document()));
         }
         var change = new AtomicReference<MachineChanges.Change>();
         Directive signed = director.change(
                 Directing.key(Directing.instance(fields)),
                 now -> {
-                    change.set(machines.check(wanted(fields, whole), order));
+                    change.set(machines.check(wanted(fields, whole, pinning), order));
                     Document document = machines.seal(change.get());
                     VolumeKeys.prepare(document.deployment(), sealed);
                     return directing.directive(document);
@@ -148,18 +151,19 @@ public final class DeployCommands implements CommandGroup {
             new Wait(director, services::of, a.has("--json") ? null : out, System::nanoTime)
                     .until(deployment, signed, seconds);
         }
-        return reached(deployment);
+        warnings.awaitCopy(new ImageHolders(engine, director), deployment.image(), seconds);
+        return warnings.addTo(reached(deployment));
     }
 
     /// What is deployed now with these changes, or what a file says.
-    private Document wanted(Map<String, Object> fields, boolean whole) throws ImageFault {
+    private Document wanted(Map<String, Object> fields, boolean whole, Pinning pinning) throws ImageFault {
         Document document = directing.changed(fields, whole);
         if (!document.unknown().isEmpty()) {
             throw new IllegalArgumentException(
                     "A deployment has no such fields: %s. docs/containers.md tells of those that it has."
                             .formatted(String.join(", ", document.unknown())));
         }
-        return new Pinning(engine, directing).pinned(document, fields.containsKey("image"));
+        return pinning.pinned(document, fields.containsKey("image"));
     }
 
     private Object explained(Directive directive) {

@@ -6,12 +6,15 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.component.ComponentManager;
 import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Resolved;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.registry.Login;
 import network.mycelium.containers.images.store.Named;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.ImageKeys;
+import network.mycelium.containers.provider.image.ImportHold;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -27,9 +30,11 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = CommandGroup.class)
 public final class ImageCommands implements CommandGroup {
     private final Engine engine;
+    private final ComponentManager manager;
 
     @Activate
-    public ImageCommands(@Reference Engine engine) {
+    public ImageCommands(@Reference Engine engine, @Reference ComponentManager manager) {
+        this.manager = manager;
         this.engine = engine;
     }
 
@@ -79,13 +84,17 @@ public final class ImageCommands implements CommandGroup {
             case "images" -> images();
             case "import" -> {
                 Image image = engine.images().importFrom(a.path(0), reference(a, 1));
+                ImportHold.take(manager);
+                // Other nodes believe only the tags of operators.
+                String pinned = image.reference().familiar();
                 yield "%s is here, and members get it from this node. `container deploy --image %s` runs it."
-                        .formatted(image.reference().familiar(), a.word(1));
+                        .formatted(pinned, engine.isOperator() ? a.word(1) : pinned);
             }
             case "pull" -> {
-                Image image = engine.images().renew(reference(a, 0), Platform.here());
-                engine.images().unpack(image).close();
-                yield "%s is here.".formatted(image.reference().familiar());
+                Resolved found = engine.images().renew(reference(a, 0), Platform.here());
+                engine.images().unpack(found.image()).close();
+                yield found.warning().map("Warning: %s\n"::formatted).orElse("")
+                        + "%s is here.".formatted(found.image().reference().familiar());
             }
             case "login" -> login(a);
             case "sign" -> {

@@ -4,13 +4,29 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Resolved;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.provider.Engine;
 
 /// Finds out what an image's name means now, so that all nodes run the same, today and tomorrow.
-record Pinning(Engine engine, Directing directing) {
+///
+/// @param fetches whether the layers are fetched too. Members then get them from this node, without a registry's login
+/// @param warnings told if the image may be outdated, because its registry gave no answer
+record Pinning(Engine engine, Directing directing, boolean fetches, Warnings warnings) {
+    interface Warnings {
+        /// @throws ImageFault to refuse the image
+        void warn(String warning) throws ImageFault;
+    }
+
+    /// For callers that cannot show a warning: they refuse an image that may be outdated.
+    Pinning(Engine engine, Directing directing) {
+        this(engine, directing, true, warning -> {
+            throw new ImageFault(warning + " Add that digest to the image's name to use it.");
+        });
+    }
+
     /// With the digest of its image; and with the ports that the image names, if nobody else named any.
     ///
     /// @param again whether the name is looked up though there is a digest
@@ -20,7 +36,14 @@ record Pinning(Engine engine, Directing directing) {
         if (!again && reference.digest().isPresent() && directing.isDeployed(document.deployment())) {
             return document;
         }
-        Image image = engine.images().renew(reference, Platform.here());
+        Resolved found = engine.images().renew(reference, Platform.here());
+        if (found.warning().isPresent()) {
+            warnings.warn(found.warning().get());
+        }
+        Image image = found.image();
+        if (fetches) {
+            engine.images().fetchLayers(image);
+        }
         Map<String, Object> fields = new LinkedHashMap<>(document.fields());
         fields.put("image", image.reference().familiar());
         if (!fields.containsKey("ports")) {

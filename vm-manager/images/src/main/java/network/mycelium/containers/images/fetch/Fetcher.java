@@ -57,7 +57,8 @@ public final class Fetcher {
         return answers.isEmpty() ? "There is nobody to ask." : String.join("; ", answers);
     }
 
-    private Optional<Descriptor> find(Reference reference, Origin origin) throws IOException {
+    /// What a name means to one origin; empty if that does not know it.
+    Optional<Descriptor> find(Reference reference, Origin origin) throws IOException {
         Optional<Origin.Found> found = origin.find(reference);
         if (found.isEmpty()) {
             return Optional.empty();

@@ -2,16 +2,28 @@ package network.mycelium.containers.images.fetch;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.ImageSource;
+import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.store.Referrers;
 
-/// Members of the network as an origin.
+/// Members of the network as an origin. Tags come from operators alone.
 public record Members(ImageSource source) implements Origin {
     @Override
     public Optional<Found> find(Reference reference) throws IOException {
-        return source.find(reference).map(image -> new Found(image, Optional.empty()));
+        Optional<Descriptor> found = reference.digest().isPresent() || Referrers.isName(reference)
+                ? source.find(reference)
+                : ofOperators(reference);
+        return found.map(image -> new Found(image, Optional.empty()));
+    }
+
+    private Optional<Descriptor> ofOperators(Reference tag) throws IOException {
+        List<OperatorTag> known = source.ofOperators(tag);
+        return TagResolver.imported(tag, known)
+                .or(() -> known.stream().map(OperatorTag::image).findFirst());
     }
 
     @Override

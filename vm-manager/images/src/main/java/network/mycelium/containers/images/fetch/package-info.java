@@ -1,2 +1,2 @@
-/// Images from others: members of the network first, then the registry that their name tells.
+/// Images from others: tags from the registry, and blobs from members of the network first.
 package network.mycelium.containers.images.fetch;

@@ -6,10 +6,10 @@ import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// What a member says to a request; see `images.proto`.
-record ImageAnswer(long sizePlusOne, Optional<Digest> document, String mediaType, boolean busy) {
+record ImageAnswer(long sizePlusOne, Optional<Digest> document, String mediaType, boolean busy, boolean imported) {
     static final int MAX_SIZE = 1024;
-    static final ImageAnswer NOTHING = new ImageAnswer(0, Optional.empty(), "", false);
-    static final ImageAnswer BUSY = new ImageAnswer(0, Optional.empty(), "", true);
+    static final ImageAnswer NOTHING = new ImageAnswer(0, Optional.empty(), "", false, false);
+    static final ImageAnswer BUSY = new ImageAnswer(0, Optional.empty(), "", true, false);
 
     /// @throws IllegalArgumentException if it is none
     static ImageAnswer read(byte[] message) {
@@ -17,6 +17,7 @@ record ImageAnswer(long sizePlusOne, Optional<Digest> document, String mediaType
         Optional<Digest> document = Optional.empty();
         String mediaType = "";
         boolean busy = false;
+        boolean imported = false;
         var in = new ProtoReader(message);
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
@@ -24,21 +25,22 @@ record ImageAnswer(long sizePlusOne, Optional<Digest> document, String mediaType
                 case 2 -> document = ImageRequest.digest(in);
                 case 3 -> mediaType = in.utf8();
                 case 4 -> busy = in.varint() != 0;
+                case 5 -> imported = in.varint() != 0;
                 default -> {}
             }
         }
         if (sizePlusOne < 0) {
             throw new IllegalArgumentException("A blob is said to have more bytes than there are");
         }
-        return new ImageAnswer(sizePlusOne, document, mediaType, busy);
+        return new ImageAnswer(sizePlusOne, document, mediaType, busy, imported);
     }
 
     byte[] write() {
-        return new ProtoWriter()
+        var out = new ProtoWriter()
                 .varint(1, sizePlusOne)
                 .bytes(2, ImageRequest.bytes(document))
                 .text(3, mediaType)
-                .varint(4, busy ? 1 : 0)
-                .toBytes();
+                .varint(4, busy ? 1 : 0);
+        return (imported ? out.varint(5, 1) : out).toBytes();
     }
 }

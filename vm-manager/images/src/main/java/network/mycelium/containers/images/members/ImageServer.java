@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
+import network.mycelium.containers.images.store.Named;
 import network.mycelium.libp2p.core.wire.Delimited;
 
 /// Gives other members what is here. Threading: a thread for each stream.
@@ -82,7 +83,7 @@ public final class ImageServer {
         }
         try (InputStream blob = Files.newInputStream(file.get())) {
             blob.skipNBytes(request.offset());
-            send(out, new ImageAnswer(size + 1, Optional.empty(), "", false));
+            send(out, new ImageAnswer(size + 1, Optional.empty(), "", false, false));
             byte[] buffer = new byte[BUFFER];
             for (int n; (n = blob.read(buffer)) > 0; ) {
                 out.write(buffer, 0, n);
@@ -97,10 +98,11 @@ public final class ImageServer {
         } catch (IllegalArgumentException e) {
             throw new IOException("A member asks for an image by no name: " + e.getMessage(), e);
         }
-        return store.described(reference).map(ImageServer::known).orElse(ImageAnswer.NOTHING);
+        boolean imported = store.find(reference).filter(Named::kept).isPresent();
+        return store.described(reference).map(image -> known(image, imported)).orElse(ImageAnswer.NOTHING);
     }
 
-    private static ImageAnswer known(Descriptor image) {
-        return new ImageAnswer(image.size() + 1, Optional.of(image.digest()), image.mediaType(), false);
+    private static ImageAnswer known(Descriptor image, boolean imported) {
+        return new ImageAnswer(image.size() + 1, Optional.of(image.digest()), image.mediaType(), false, imported);
     }
 }

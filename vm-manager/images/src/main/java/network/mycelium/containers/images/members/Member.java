@@ -13,6 +13,11 @@ public interface Member {
     /// Opens a stream for [#PROTOCOL]. Reads and writes on it end by themselves when the other one is silent for long.
     Link open() throws IOException;
 
+    /// Whether it is an operator of the network, whose tags count.
+    default boolean isOperator() {
+        return false;
+    }
+
     /// Both ways of a stream.
     interface Link extends Closeable {
         InputStream in();

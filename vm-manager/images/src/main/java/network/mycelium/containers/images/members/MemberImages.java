@@ -3,6 +3,7 @@ package network.mycelium.containers.images.members;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageSource;
+import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.libp2p.core.wire.Delimited;
 
@@ -35,11 +37,47 @@ public final class MemberImages implements ImageSource {
     @Override
     public Optional<Descriptor> find(Reference reference) throws IOException {
         var request = new ImageRequest(reference.toString(), Optional.empty(), 0);
-        return ask(request, (link, answer) -> {
-            link.close();
-            Digest document = answer.document().orElseThrow(() -> new IOException("A member names no document"));
-            return new Descriptor(answer.mediaType(), document, answer.sizePlusOne() - 1);
-        });
+        return ask(request, MemberImages::described);
+    }
+
+    private static Descriptor described(Member.Link link, ImageAnswer answer) throws IOException {
+        link.close();
+        Digest document = answer.document().orElseThrow(() -> new IOException("A member names no document"));
+        return new Descriptor(answer.mediaType(), document, answer.sizePlusOne() - 1);
+    }
+
+    /// @throws IOException if one is too busy to answer: its import might be the one that counts
+    @Override
+    public List<OperatorTag> ofOperators(Reference tag) throws IOException {
+        var request = new ImageRequest(tag.toString(), Optional.empty(), 0);
+        List<OperatorTag> known = new ArrayList<>();
+        for (Member member : members.get()) {
+            var asked = new Asked();
+            Use<OperatorTag> use =
+                    (link, answer) -> new OperatorTag(member.toString(), described(link, answer), answer.imported());
+            if (member.isOperator()) {
+                ask(List.of(member), request, use, asked).ifPresent(known::add);
+            }
+            if (asked.busy) {
+                throw asked.failure;
+            }
+        }
+        return known;
+    }
+
+    /// Whether some member has a blob. None of its bytes are sent.
+    public boolean has(Descriptor blob) {
+        var request = new ImageRequest("", Optional.of(blob.digest()), blob.size());
+        try {
+            return ask(request, (link, answer) -> {
+                        link.close();
+                        return true;
+                    })
+                    .isPresent();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "No member says whether it has {0}", blob.digest(), e);
+            return false;
+        }
     }
 
     @Override

@@ -2,10 +2,11 @@ package network.mycelium.containers.images.model;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 
 /// Others who may have images: members of the network. What they give is verified by who asks, so they need no trust
-/// for blobs; for names they are believed. Threading: many calls at once.
+/// for digests. For tags only operators are believed. Threading: many calls at once.
 public interface ImageSource {
     /// A blob, from a byte on.
     ///
@@ -14,7 +15,12 @@ public interface ImageSource {
     /// @throws IOException if they cannot be asked, which is no reason to stop looking elsewhere
     Optional<InputStream> open(Digest digest, long offset) throws IOException;
 
-    /// What is called so.
+    /// What a tag means on each operator's node that knows it.
+    default List<OperatorTag> ofOperators(Reference tag) throws IOException {
+        return List.of();
+    }
+
+    /// What any member calls so. The caller must be able to verify it, by a digest or a signature.
     ///
     /// @return the image's first document, empty if nobody knows the name
     Optional<Descriptor> find(Reference reference) throws IOException;

@@ -152,6 +152,6 @@ final class Collector {
     /// By OCI's rule the tag of what speaks of an image is the image's digest.
     private static Optional<Digest> subject(Named named) {
         String tag = named.reference().tag();
-        return tag.matches("sha256-[0-9a-f]{64}") ? Optional.of(new Digest(tag.substring(7))) : Optional.empty();
+        return Referrers.isName(named.reference()) ? Optional.of(new Digest(tag.substring(7))) : Optional.empty();
     }
 }

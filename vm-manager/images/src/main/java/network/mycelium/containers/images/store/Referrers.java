@@ -34,6 +34,11 @@ public final class Referrers {
         return repository.tagged("sha256-" + subject.hex());
     }
 
+    /// Whether this is the name of such an index.
+    public static boolean isName(Reference reference) {
+        return reference.tag().matches("sha256-[0-9a-f]{64}");
+    }
+
     /// @return empty if nothing speaks of it here
     public List<Descriptor> of(Reference repository, Digest subject) throws IOException {
         Optional<Descriptor> index = store.described(name(repository, subject));

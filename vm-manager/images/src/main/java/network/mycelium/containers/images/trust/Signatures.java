@@ -9,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.model.Descriptor;
@@ -110,28 +112,49 @@ public final class Signatures {
         }
     }
 
-    /// What cannot be had or read is no signature; another one may be.
+    /// Fetches the signatures of an image that others have, whoever made them, for the nodes that check them.
+    public void copy(Reference repository, Digest image) throws IOException {
+        for (Descriptor artifact : elsewhere(repository, image)) {
+            if (signature(repository, artifact, key -> true).isPresent()) {
+                referrers.add(repository, image, artifact);
+            }
+        }
+    }
+
     private boolean isSigned(Reference repository, Digest image, Descriptor artifact, ImagePolicy policy)
             throws IOException {
+        return signature(repository, artifact, policy.keys()::contains)
+                .filter(signature ->
+                        policy.verifier().isSigned(signature.getKey(), message(image), signature.getValue()))
+                .isPresent();
+    }
+
+    /// The key and the bytes of a signature. What cannot be had or read is none; another one may be.
+    private Optional<Map.Entry<String, byte[]>> signature(
+            Reference repository, Descriptor artifact, Predicate<String> keys) throws IOException {
         try {
+            if (artifact.size() > DocumentReader.MAX_DOCUMENT) {
+                return Optional.empty();
+            }
             others.fetch(repository, artifact);
             if (!(store.document(artifact) instanceof Document.Manifest manifest)
                     || !manifest.artifactType().equals(TYPE)
                     || manifest.layers().size() != 1
                     || manifest.layers().getFirst().size() > MAX_SIGNATURE) {
-                return false;
+                return Optional.empty();
             }
             String key = manifest.annotations().getOrDefault(KEY, "");
-            if (!policy.keys().contains(key)) {
-                return false;
+            if (!keys.test(key)) {
+                return Optional.empty();
             }
             others.fetch(repository, manifest.layers().getFirst());
             Optional<Path> signature = store.blob(manifest.layers().getFirst().digest());
-            return signature.isPresent()
-                    && policy.verifier().isSigned(key, message(image), Files.readAllBytes(signature.get()));
+            return signature.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Map.entry(key, Files.readAllBytes(signature.get())));
         } catch (ImageFault e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0} is no signature of {1}", artifact.digest(), image, e);
-            return false;
+            LOG.log(System.Logger.Level.DEBUG, "{0} is no signature", artifact.digest(), e);
+            return Optional.empty();
         }
     }
 }

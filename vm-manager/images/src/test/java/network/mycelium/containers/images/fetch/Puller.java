@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageSource;
+import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
@@ -43,6 +45,11 @@ public final class Puller {
             InputStream in = Files.newInputStream(home.resolve("blobs").resolve(digest.hex()));
             in.skipNBytes(offset);
             return Optional.of(in);
+        }
+
+        @Override
+        public List<OperatorTag> ofOperators(Reference tag) {
+            return List.of(new OperatorTag("source", image, true));
         }
 
         @Override

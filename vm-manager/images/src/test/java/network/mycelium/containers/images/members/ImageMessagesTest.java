@@ -44,7 +44,7 @@ class ImageMessagesTest {
                         "rest",
                         new ImageRequest("", digest, 65_536).write(),
                         "known",
-                        new ImageAnswer(1_001, digest, MediaTypes.MANIFEST, false).write(),
+                        new ImageAnswer(1_001, digest, MediaTypes.MANIFEST, false, false).write(),
                         "busy",
                         ImageAnswer.BUSY.write()));
     }

@@ -1,0 +1,54 @@
+package network.mycelium.component.director;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import network.mycelium.component.Directive;
+import network.mycelium.component.director.member.LiveMember;
+import network.mycelium.component.director.member.NetworkView;
+import network.mycelium.component.director.statement.DesiredState;
+import network.mycelium.identity.Rendezvous;
+
+/// Runs a component that has instances on three nodes at least, also where no instance is placed. There it stores what
+/// the instances need to start again elsewhere, such as images. A directive for the component as a whole replaces this.
+final class SpareNodes {
+    private static final int NODES = 3;
+
+    private SpareNodes() {}
+
+    /// The outcome with the components for which this node is one of the three.
+    static Scheduler.Outcome add(Scheduler.Outcome outcome, DesiredState.Directives all, NetworkView view) {
+        Map<String, Directive> components = new HashMap<>();
+        all.ofInstances().forEach(one -> components.putIfAbsent(one.component(), one));
+        all.ofComponents().given().forEach(one -> components.remove(one.component()));
+        List<Directive> here = components.values().stream()
+                .filter(one -> view.settled()
+                        && chosen(one.component(), view.living().values()).contains(view.self()))
+                .toList();
+        Set<String> elsewhere = new TreeSet<>(outcome.elsewhere());
+        here.forEach(one -> elsewhere.remove(one.component()));
+        return new Scheduler.Outcome(
+                Assignment.withInstances(
+                        outcome.wanted(), List.of(), here, view.settled() ? Set.of() : components.keySet()),
+                elsewhere,
+                outcome.courses(),
+                outcome.ignored(),
+                outcome.fenced());
+    }
+
+    /// Members that run the component come first, so a new member displaces none that has data.
+    private static List<String> chosen(String component, Collection<LiveMember> living) {
+        Map<String, LiveMember> able = living.stream()
+                .filter(one -> LiveMember.takesPart(one.member()) && !one.maintained())
+                .collect(Collectors.toMap(LiveMember::peer, one -> one));
+        return Rendezvous.order(component, able.keySet()).stream()
+                .sorted(Comparator.comparing(peer -> !able.get(peer).runs(component)))
+                .limit(NODES)
+                .toList();
+    }
+}

@@ -1,0 +1,2 @@
+/// Keeps the images of deployments on several nodes.
+package network.mycelium.containers.provider.image;

@@ -1,0 +1,91 @@
+package network.mycelium.containers.images.fetch;
+
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import network.mycelium.containers.images.model.Descriptor;
+import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.model.ImageSource;
+import network.mycelium.containers.images.model.OperatorTag;
+import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.store.ImageStore;
+
+/// Decides which image a tag means: an import on an operator's node, else what the registry says. If the registry
+/// gives no answer, the last answer that this node or an operator's node has stands in, with a warning. What other
+/// members call by that tag never counts. Thread-safe.
+public final class TagResolver {
+    /// @param warning why the image may be outdated
+    public record Resolution(Descriptor image, Optional<String> warning) {}
+
+    private final ImageStore store;
+    private final List<ImageSource> members;
+    private final Fetcher fetcher;
+    private final Origin registry;
+
+    public TagResolver(ImageStore store, List<ImageSource> members, Fetcher fetcher, Origin registry) {
+        this.store = store;
+        this.members = members;
+        this.fetcher = fetcher;
+        this.registry = registry;
+    }
+
+    /// @throws ImageFault if the tag is unknown, or operators have imported different images under it
+    public Resolution resolve(Reference tag) throws IOException {
+        List<OperatorTag> known = new ArrayList<>();
+        for (ImageSource source : members) {
+            known.addAll(source.ofOperators(tag));
+        }
+        Optional<Descriptor> imported = imported(tag, known);
+        if (imported.isPresent()) {
+            return new Resolution(imported.get(), Optional.empty());
+        }
+        Optional<Descriptor> current;
+        try {
+            current = fetcher.find(tag, registry);
+        } catch (IOException e) {
+            return lastKnown(tag, known, e);
+        }
+        return new Resolution(
+                current.orElseThrow(() -> unknown(tag, "%s has no such tag".formatted(tag.registry()))),
+                Optional.empty());
+    }
+
+    /// The image that operators have imported under a tag.
+    static Optional<Descriptor> imported(Reference tag, List<OperatorTag> known) throws ImageFault {
+        List<OperatorTag> imports = known.stream().filter(OperatorTag::imported).toList();
+        if (imports.stream().map(one -> one.image().digest()).distinct().count() > 1) {
+            throw new ImageFault(("Operators have imported different images as %s: %s."
+                            + " Add the digest to the name, or run `container forget` where the old one is.")
+                    .formatted(
+                            tag.familiar(),
+                            imports.stream()
+                                    .map(one -> one.image().digest() + " on " + one.operator())
+                                    .collect(Collectors.joining(", "))));
+        }
+        return imports.stream().map(OperatorTag::image).findFirst();
+    }
+
+    private Resolution lastKnown(Reference tag, List<OperatorTag> known, IOException failure) throws IOException {
+        String cause = "%s gave no answer: %s%s"
+                .formatted(
+                        tag.registry(),
+                        failure instanceof UnknownHostException ? "no address is known of " : "",
+                        failure.getMessage());
+        Descriptor image = store.described(tag)
+                .or(() -> known.stream().map(OperatorTag::image).findFirst())
+                .orElseThrow(() -> unknown(tag, cause));
+        return new Resolution(
+                image,
+                Optional.of("The registry %s. The last known image of %s is %s, which may be outdated."
+                        .formatted(cause, tag.familiar(), image.digest())));
+    }
+
+    private static ImageFault unknown(Reference tag, String cause) {
+        return new ImageFault(("The image %s cannot be found. The registry %s. No reachable operator has imported it;"
+                        + " an image on another member is named by its digest, as NAME@sha256:DIGEST.")
+                .formatted(tag.familiar(), cause));
+    }
+}

@@ -1,0 +1,158 @@
+package network.mycelium.containers.images;
+
+import static network.mycelium.containers.images.DirectMember.source;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import network.mycelium.containers.images.model.Digest;
+import network.mycelium.containers.images.model.ImageSource;
+import network.mycelium.containers.images.model.Platform;
+import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.serve.Registry;
+import network.mycelium.containers.images.serve.RegistryServer;
+import network.mycelium.containers.images.serve.Response;
+import network.mycelium.containers.images.store.Pin;
+import network.mycelium.containers.images.trust.ImagePolicy;
+import network.mycelium.containers.images.trust.TestSigner;
+import network.mycelium.testkit.images.LayoutMaker;
+import network.mycelium.testkit.images.TarMaker;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Who decides what a tag means, and how an image outlives the node that fetched it.
+class TagsAndCopiesTest {
+    @TempDir
+    Path home;
+
+    private final List<Images> nodes = new ArrayList<>();
+    private Images upstream;
+    private Registry registry;
+    private RegistryServer server;
+    private volatile boolean throttled;
+    private Reference app;
+
+    @BeforeEach
+    void a_registry() throws IOException {
+        upstream = node();
+        registry = upstream.registry();
+        server = new RegistryServer(
+                0, request -> throttled ? new Response(429, Map.of(), 0, out -> {}) : registry.answer(request));
+        app = Reference.parse("127.0.0.1:%d/team/app".formatted(server.port()));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        server.close();
+        registry.close();
+        nodes.forEach(Images::close);
+    }
+
+    private Images node(ImageSource... members) throws IOException {
+        nodes.add(new Images(home.resolve("node" + nodes.size()), 1L << 30, members));
+        return nodes.getLast();
+    }
+
+    private Image add(Images node, Reference name, String content) throws IOException {
+        byte[] layer = new TarMaker().file("a", content).bytes();
+        var layout = new LayoutMaker(home.resolve(content));
+        return node.importFrom(
+                layout.of(layout.image(Platform.here().architecture(), layer, LayoutMaker.digest(layer))), name);
+    }
+
+    private Digest publish(String content) throws IOException {
+        return add(upstream, Reference.parse("team/app"), content).manifest();
+    }
+
+    private Resolved renew(Images node) throws IOException {
+        return node.renew(app, Platform.here());
+    }
+
+    @Test
+    void the_registry_decides_a_tag_whatever_members_have_cached_or_imported() throws IOException {
+        publish("old");
+        Images operator = node();
+        renew(operator);
+        Images member = node();
+        Image planted = add(member, app, "planted");
+        Images node = node(source(new DirectMember("eve", member, false), new DirectMember("ann", operator, true)));
+        renew(node);
+
+        Digest current = publish("new");
+        assertThat(renew(node).image().manifest()).isEqualTo(current);
+        assertThat(renew(node).warning()).isEmpty();
+        assertThat(node.find(planted.reference(), Platform.here()))
+                .as("by digest")
+                .isEqualTo(planted);
+    }
+
+    @Test
+    void an_import_of_an_operator_overrides_the_registry_and_two_different_ones_are_refused() throws IOException {
+        publish("public");
+        Images ann = node();
+        Images bob = node();
+        Images node = node(source(new DirectMember("ann", ann, true), new DirectMember("bob", bob, true)));
+        Digest imported = add(bob, app, "ours").manifest();
+        assertThat(renew(node).image().manifest()).isEqualTo(imported);
+        add(ann, app, "other");
+        assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("different images", "on ann", "on bob");
+    }
+
+    @Test
+    void a_registry_that_gives_no_answer_is_reported_and_no_ordinary_member_stands_in() throws IOException {
+        Digest old = publish("old");
+        Images operator = node();
+        renew(operator);
+        Images member = node();
+        add(member, app, "planted");
+        throttled = true;
+
+        for (Images node : List.of(operator, node(source(new DirectMember("ann", operator, true))))) {
+            Resolved found = renew(node);
+            assertThat(found.image().manifest()).isEqualTo(old);
+            assertThat(found.warning().orElseThrow()).contains("gave no answer", "no more requests", old.toString());
+        }
+        Images node = node(source(new DirectMember("eve", member, false)));
+        assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("cannot be found", "gave no answer");
+    }
+
+    @Test
+    void a_copy_serves_layers_and_signature_without_the_registry_and_the_first_node() throws Exception {
+        publish("private");
+        Images first = node();
+        Image image = renew(first).image();
+        var signer = new TestSigner();
+        first.sign(image, signer);
+        Images keeper = node(source(new DirectMember("first", first, true)));
+        assertThatThrownBy(() -> keeper.copies().fetch(image.reference())).hasMessageContaining("cannot be fetched");
+        assertThat(keeper.copies().stored(image.reference())).isEmpty();
+
+        first.fetchLayers(image);
+        throttled = true;
+        keeper.copies().fetch(image.reference());
+
+        var members = source(new DirectMember("keeper", keeper, false));
+        assertThat(first.copies().stored(image.reference())).hasSize(3).allMatch(members::has);
+        Images last = node(members);
+        last.allow(new ImagePolicy(Set.of(signer.key()), TestSigner::isSigned));
+        last.fetchLayers(last.find(image.reference(), Platform.here()));
+        assertThat(last.copies().stored(image.reference())).hasSize(3);
+    }
+
+    @Test
+    void a_protected_image_stays_when_its_tag_is_forgotten() throws IOException {
+        Images node = node();
+        Reference deployed = add(node, app, "deployed").reference();
+        try (Pin _ = node.copies().protect(deployed)) {
+            node.store().remove(app);
+            assertThat(node.copies().stored(deployed)).hasSize(3);
+        }
+    }
+}
