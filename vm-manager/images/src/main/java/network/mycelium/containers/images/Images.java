@@ -338,12 +338,7 @@ public final class Images implements AutoCloseable {
     private static ImageFault fault(String what, Throwable e) {
         return e instanceof ImageFault fault
                 ? fault
-                : new ImageFault(
-                        "%s: %s"
-                                .formatted(
-                                        what,
-                                        e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()),
-                        e);
+                : new ImageFault("%s: %s".formatted(what, ImageFault.reason(e)), e);
     }
 
     /// Ends what is being fetched and unpacked; what was begun is gone on with next time.

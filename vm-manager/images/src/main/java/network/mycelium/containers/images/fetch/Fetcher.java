@@ -2,7 +2,6 @@ package network.mycelium.containers.images.fetch;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +45,7 @@ public final class Fetcher {
                 answers.add(origin + ": not there");
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "{0} does not tell of {1}", origin, reference, e);
-                answers.add(origin + ": " + (e instanceof UnknownHostException ? "no address is known of " : "")
-                        + e.getMessage());
+                answers.add(origin + ": " + ImageFault.reason(e));
             }
         }
         throw new ImageFault("The image %s cannot be found. %s".formatted(reference.familiar(), said(answers)));
@@ -109,7 +107,7 @@ public final class Fetcher {
                 throw e.why;
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "{0} does not give {1}", origin, blob.digest(), e);
-                answers.add(origin + ": " + e.getMessage());
+                answers.add(origin + ": " + ImageFault.reason(e));
             }
         }
         throw new ImageFault("A part of the image %s cannot be fetched, %s. %s"

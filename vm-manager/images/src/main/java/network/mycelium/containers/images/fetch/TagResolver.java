@@ -1,7 +1,6 @@
 package network.mycelium.containers.images.fetch;
 
 import java.io.IOException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +68,7 @@ public final class TagResolver {
     }
 
     private Resolution lastKnown(Reference tag, List<OperatorTag> known, IOException failure) throws IOException {
-        String cause = "%s gave no answer: %s%s"
-                .formatted(
-                        tag.registry(),
-                        failure instanceof UnknownHostException ? "no address is known of " : "",
-                        failure.getMessage());
+        String cause = "%s gave no answer: %s".formatted(tag.registry(), ImageFault.reason(failure));
         Descriptor image = store.described(tag)
                 .or(() -> known.stream().map(OperatorTag::image).findFirst())
                 .orElseThrow(() -> unknown(tag, cause));

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
+import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
@@ -140,7 +141,8 @@ public final class MemberImages implements ImageSource {
                 // Most of them have no containers, and so do not know the protocol.
                 LOG.log(System.Logger.Level.DEBUG, "{0} gives no image", member, e);
                 if (!asked.busy) {
-                    asked.failure = new IOException("%s does not answer: %s".formatted(member, e.getMessage()), e);
+                    asked.failure =
+                            new IOException("%s does not answer: %s".formatted(member, ImageFault.reason(e)), e);
                 }
             }
         }
