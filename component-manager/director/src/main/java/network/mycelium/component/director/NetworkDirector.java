@@ -194,11 +194,10 @@ public final class NetworkDirector implements Director {
                 .map(Directive::key));
         var part = instances.look(
                 all, observed.view(instances.living(now, heard, peers), members, phase.isSettled()), fenced.held());
-        outcome = scheduler
-                .decide(components, own, view, phase.hasHeard(), fenced.held())
-                .with(part, components.given(), instances.busy(components.given()));
+        var decided = scheduler.decide(components, own, view, phase.hasHeard(), fenced.held());
+        List<Directive> whole = components.given();
+        outcome = SpareNodes.add(decided.with(part, whole, instances.busy(whole)), all, view);
         fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
-        outcome = SpareNodes.add(outcome, all, view);
         news.log(ignored());
         news.look(all.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         Optional<Instant> maintained = maintenance.until();

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
@@ -199,7 +200,8 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
 
     /// A name can pass to a new member after a revocation, so it must be unique among all.
     private List<PeerId> keys(String member) {
-        List<Member> found = identity.members().stream()
+        List<Member> found = identity.memberStatuses().stream()
+                .map(MemberStatus::member)
                 .filter(one -> one.name().equals(member)
                         || one.keys().anyMatch(key -> key.toString().equals(member)))
                 .toList();
