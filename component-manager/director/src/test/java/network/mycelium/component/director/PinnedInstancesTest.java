@@ -14,6 +14,7 @@ import network.mycelium.component.director.StatefulWorkload.Kind;
 import network.mycelium.component.director.state.Homes;
 import network.mycelium.component.state.DrainParticipant.Remaining;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the network knows of where data is, and what operators can do with that.
@@ -152,6 +153,7 @@ class PinnedInstancesTest {
     }
 
     @Test
+    @Tag("slow")
     void there_is_one_writer_whatever_happens_to_nodes_and_cables() {
         Seeds.each(5, seed -> {
             network = new StatefulNetwork(Kind.VM_DISK, seed, 5);

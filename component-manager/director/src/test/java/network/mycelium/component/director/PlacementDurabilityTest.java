@@ -14,9 +14,11 @@ import network.mycelium.testing.DurabilityTable;
 import network.mycelium.testing.DurabilityTable.Departure;
 import network.mycelium.testing.DurabilityTable.Outcome;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// The rows of the durability table whose state the director places.
+@Tag("slow")
 class PlacementDurabilityTest {
     private static final int SEEDS = 3;
 

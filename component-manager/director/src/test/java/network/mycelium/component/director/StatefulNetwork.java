@@ -41,6 +41,7 @@ import network.mycelium.component.director.state.Ownership;
 import network.mycelium.component.director.state.StateLedger;
 import network.mycelium.component.director.statement.DesiredState;
 import network.mycelium.component.state.DrainParticipant.Remaining;
+import network.mycelium.identity.Member;
 import network.mycelium.node.command.Access;
 
 /// Simulated nodes that run the real scheduler, placement, ledger and ownership, half a second at a time. Reports and
@@ -55,6 +56,7 @@ final class StatefulNetwork {
         final int number;
         final String peer;
         final StatefulWorkload workload;
+        private final Member member;
         private final Map<String, Inventory> disk = new HashMap<>();
         private final Map<Integer, LiveMember> inbox = new HashMap<>();
         private List<Directive> known = List.of();
@@ -76,6 +78,7 @@ final class StatefulNetwork {
         private Node(int number) {
             this.number = number;
             this.peer = Members.id(number);
+            this.member = Members.member(number, Access.STANDARD, List.of(), Map.of("node", "n" + number));
             this.workload = new StatefulWorkload(kind, this, StatefulNetwork.this);
         }
 
@@ -105,19 +108,15 @@ final class StatefulNetwork {
         }
 
         private LiveMember beat() {
-            Running[] running = terms.values().stream()
+            List<Running> running = terms.values().stream()
                     .map(one -> new Running(
                             one.component(),
                             Revisions.of(one.settings()),
                             one.component().equals(KEY) ? workload.state() : NodeState.ACTIVE,
                             ""))
-                    .toArray(Running[]::new);
-            LiveMember plain = Members.heard(
-                    Members.member(number, Access.STANDARD, List.of("hypha"), Map.of("node", "n" + number)),
-                    now,
-                    running);
-            NodeState state = plain.state().with(OFFER).withLedger(ledger.digest());
-            return new LiveMember(plain.member(), state, plain.roles(), maintained, now);
+                    .toList();
+            NodeState state = NodeState.UNKNOWN.running(running).with(OFFER).withLedger(ledger.digest());
+            return new LiveMember(peer, member, state, Set.of(), maintained, now);
         }
 
         private void step() throws IOException {
@@ -306,7 +305,7 @@ final class StatefulNetwork {
 
     private void hear(Node node, Node from, LiveMember beat) throws IOException {
         LiveMember said = random.nextInt(3) == 0 ? before.getOrDefault(from.number, beat) : beat;
-        node.inbox.put(from.number, new LiveMember(said.member(), said.state(), said.roles(), said.maintained(), now));
+        node.inbox.put(from.number, new LiveMember(from.peer, said.member(), said.state(), said.roles(), said.maintained(), now));
         // A node that has just started syncs before it counts as settled.
         if (random.nextInt(3) == 0 || now - node.booted < BootPhase.SETTLE.toMillis()) {
             for (Inventory inventory : from.ledger.inventories()) {

@@ -22,6 +22,7 @@ public final class StateLedger {
     private final Map<String, Inventory> all = new TreeMap<>();
     private Map<String, String> renamed = Map.of();
     private volatile StateView view = StateView.EMPTY;
+    private volatile long digest;
 
     /// @param stored what the store has
     public StateLedger(String self, Collection<Inventory> stored, Store store) {
@@ -50,6 +51,13 @@ public final class StateLedger {
     private void refresh() {
         Map<String, String> names = renamed;
         view = new StateView(all.values(), peer -> names.getOrDefault(peer, peer));
+        long hash = 0xcbf29ce484222325L;
+        for (Inventory one : all.values()) {
+            for (byte next : (one.peer() + " " + one.version() + " ").getBytes(StandardCharsets.UTF_8)) {
+                hash = (hash ^ next) * 0x100000001b3L;
+            }
+        }
+        digest = (hash >>> 1) | 1;
     }
 
     /// This node's inventory, which may have been written under a former key.
@@ -95,13 +103,7 @@ public final class StateLedger {
     }
 
     /// Equal on two nodes that have the same inventories. Never 0, which is the digest of older versions.
-    public synchronized long digest() {
-        long hash = 0xcbf29ce484222325L;
-        for (Inventory one : all.values()) {
-            for (byte next : "%s %d ".formatted(one.peer(), one.version()).getBytes(StandardCharsets.UTF_8)) {
-                hash = (hash ^ next) * 0x100000001b3L;
-            }
-        }
-        return (hash >>> 1) | 1;
+    public long digest() {
+        return digest;
     }
 }
