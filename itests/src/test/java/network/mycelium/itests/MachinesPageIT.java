@@ -33,6 +33,8 @@ class MachinesPageIT {
 
     private ContainerNetwork network;
     private Path work;
+    /// The inventory may list it as retained for a moment after it became current.
+    private String lastDisk = "";
 
     @Test
     void whoever_follows_the_page_sees_what_it_shows() throws Exception {
@@ -84,14 +86,16 @@ class MachinesPageIT {
     }
 
     private String retainedDisk() {
-        return await().atMost(SOON)
+        lastDisk = await().atMost(SOON)
                 .until(
                         () -> rows(network.nodes.getFirst(), "vm", "disks", "web").stream()
                                 .filter(row -> row.getString("role").equals("retained"))
                                 .map(row -> row.getString("disk"))
+                                .filter(disk -> !disk.equals(lastDisk))
                                 .toList(),
                         disks -> disks.size() == 1)
                 .getFirst();
+        return lastDisk;
     }
 
     private int run(NodeProcess node, String written, List<String> output) throws IOException, InterruptedException {
