@@ -22,6 +22,7 @@ import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.store.Pin;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.machine.DiskInventory;
 import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.service.component.annotations.Activate;
@@ -30,7 +31,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// Keeps the image of each deployment on three of the nodes that run this component, chosen by rendezvous hashing.
-/// Every node also protects the deployed images that it has anyway.
+/// Every node also protects the deployed images that it has anyway, and keeps those of its VM disks.
 @Component(service = HealthCheck.class, immediate = true)
 public final class ImageReplicator implements HealthCheck {
     private static final Logger LOG = System.getLogger(ImageReplicator.class.getName());
@@ -48,6 +49,7 @@ public final class ImageReplicator implements HealthCheck {
 
     private final Engine engine;
     private final Director director;
+    private final DiskInventory disks;
     private final Thread thread = Thread.ofVirtual().name("containers-images").unstarted(this::run);
     /// By image. All but the problems belong to the thread.
     private final Map<String, Problem> problems = new ConcurrentHashMap<>();
@@ -58,7 +60,8 @@ public final class ImageReplicator implements HealthCheck {
     private final Map<String, Optional<String>> parsed = new HashMap<>();
 
     @Activate
-    public ImageReplicator(@Reference Engine engine, @Reference Director director) {
+    public ImageReplicator(@Reference Engine engine, @Reference Director director, @Reference DiskInventory disks) {
+        this.disks = disks;
         this.engine = engine;
         this.director = director;
     }
@@ -86,15 +89,17 @@ public final class ImageReplicator implements HealthCheck {
     }
 
     private void reconcile() {
-        Set<String> images = deployed();
+        Set<String> deployed = deployed();
+        Set<String> images = new HashSet<>(deployed);
+        images.addAll(disks.images());
         Set.copyOf(pins.keySet()).stream()
                 .filter(image -> !images.contains(image))
                 .forEach(this::release);
         checked.keySet().retainAll(images);
-        problems.keySet().retainAll(images);
+        problems.keySet().retainAll(deployed);
         List<String> nodes = images.isEmpty() ? List.of() : nodes();
         for (String image : images) {
-            List<String> keepers = keepers(image, nodes);
+            List<String> keepers = deployed.contains(image) ? keepers(image, nodes) : List.of(engine.node());
             Checked last = checked.get(image);
             boolean isDue = last == null || !last.keepers().equals(keepers) || System.nanoTime() - last.due() >= 0;
             if (isDue && !Thread.currentThread().isInterrupted()) {
@@ -102,7 +107,7 @@ public final class ImageReplicator implements HealthCheck {
                 int failures = problem.isEmpty() ? 0 : 1 + (last == null ? 0 : last.failures());
                 long due = System.nanoTime() + (failures == 0 ? RECHECK : RETRY).toNanos();
                 checked.put(image, new Checked(keepers, due, failures));
-                problem.filter(any -> failures > TOLERATED)
+                problem.filter(any -> failures > TOLERATED && deployed.contains(image))
                         .ifPresentOrElse(found -> problems.put(image, found), () -> problems.remove(image));
             }
         }

@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.component.state.StateHolder;
@@ -26,7 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /// Reports this node's VM disks to the director. Thread-safe.
 @Component(
-        service = {StateHolder.class, HealthCheck.class},
+        service = {DiskInventory.class, StateHolder.class, HealthCheck.class},
         immediate = true)
 public final class DiskInventory implements StateHolder, HealthCheck {
     /// The kind of [StateCopy] that a VM disk is.
@@ -42,6 +45,7 @@ public final class DiskInventory implements StateHolder, HealthCheck {
     /// By VM name. Of the one thread that scans.
     private final Map<String, List<StateCopy>> scanned = new HashMap<>();
 
+    private final Map<String, Set<String>> images = new ConcurrentHashMap<>();
     private volatile List<StateCopy> copies = List.of();
     private volatile Map<String, String> unreadable = Map.of();
 
@@ -74,6 +78,7 @@ public final class DiskInventory implements StateHolder, HealthCheck {
         try {
             List<String> machines = disks.store().machines();
             scanned.keySet().retainAll(machines);
+            images.keySet().retainAll(machines);
             for (String machine : machines) {
                 try {
                     scanned.put(machine, copies(machine));
@@ -92,7 +97,9 @@ public final class DiskInventory implements StateHolder, HealthCheck {
         String key = MachineEngine.key(disks.deployment(machine));
         Optional<StoredDisk> primary = disks.store().primary(machine);
         List<StateCopy> all = new ArrayList<>();
-        for (StoredDisk disk : disks.store().all(machine)) {
+        List<StoredDisk> stored = disks.store().all(machine);
+        images.put(machine, stored.stream().map(StoredDisk::image).collect(Collectors.toSet()));
+        for (StoredDisk disk : stored) {
             if (disk.state() != StoredDisk.State.INCOMPLETE) {
                 Disk.Size size = Disk.size(disk.folder());
                 boolean isPrimary =
@@ -108,6 +115,14 @@ public final class DiskInventory implements StateHolder, HealthCheck {
             }
         }
         return all;
+    }
+
+    /// The images without which this node's disks cannot be read, each with its digest.
+    public Set<String> images() {
+        return images.values().stream()
+                .flatMap(Set::stream)
+                .filter(image -> image.contains("@"))
+                .collect(Collectors.toSet());
     }
 
     @Override
