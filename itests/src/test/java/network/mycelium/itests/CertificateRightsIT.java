@@ -71,7 +71,11 @@ class CertificateRightsIT {
             entry("/ipfs/bitswap/1.2.0 hand over own blocks; only standard members are sent any", tell()),
             entry(
                     "/mycelium/tcp/1 connect to a service",
-                    ask(new ProtoWriter().text(1, "none").varint(3, 80).toBytes())),
+                    ask(new ProtoWriter()
+                            .text(1, "none")
+                            .varint(3, 80)
+                            .bytes(7, new byte[4])
+                            .toBytes())),
             entry("/mycelium/packets/1 send packets to a VM", tell()),
             entry("/mycelium/images/1 download images", tell()),
             entry("/mycelium/container/1 read a container's log", ask(container("[]"), "access, and")),
