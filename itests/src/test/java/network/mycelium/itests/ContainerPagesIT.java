@@ -81,7 +81,7 @@ class ContainerPagesIT {
         await().atMost(SOON).until(() -> rows(founder, "volume", "list").size() == 1);
         network.cutPower(2);
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(founder.send("node", "health").out())
+                .untilAsserted(() -> assertThat(founder.send("node", "health").err())
                         .contains("containers/db: waits for node2, which has its data and is unreachable"));
         assertThat(network.containers("db", 1)).isEmpty();
         follow("docs/dead-hosts.md", Map.of("birch", "node2", "cedar", "node1"));
