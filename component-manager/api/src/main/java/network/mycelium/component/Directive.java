@@ -357,25 +357,10 @@ public record Directive(
         return with(versions, rollout, other);
     }
 
-    private Directive with(String toVersions, Optional<Rollout> by, Map<String, String> set) {
+    private Directive with(String range, Optional<Rollout> by, Map<String, String> set) {
         return new Directive(
-                component,
-                toVersions,
-                selector,
-                count,
-                priority,
-                by,
-                expires,
-                sequence,
-                issued,
-                signers,
-                set,
-                once,
-                instance,
-                needs,
-                spread,
-                prefer,
-                state);
+                component, range, selector, count, priority, by, expires, sequence, issued, signers, set, once,
+                instance, needs, spread, prefer, state);
     }
 
     /// The same with another declaration of state.
