@@ -411,6 +411,13 @@
             <version>3.11.0</version>
             <configuration>
               <java>
+                <!-- The formatter counts the indentation of a comment's later lines twice, and wraps them without their
+                     slashes (palantir-java-format pull request 1776). This step wraps those lines first. -->
+                <replaceRegex>
+                  <name>wrap-doc-comments</name>
+                  <searchRegex>^(?:( {4}///)(?=.{110})|( {8}///)(?=.{102})|( {12}///)(?=.{94}))(?&lt;=///.{0,200}\n {4,12}///)( .{1,92})(?= )</searchRegex>
+                  <replacement>$1$2$3$4&#10;$1$2$3</replacement>
+                </replaceRegex>
                 <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
                 <removeUnusedImports/>
               </java>
