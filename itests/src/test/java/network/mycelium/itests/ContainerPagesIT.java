@@ -51,7 +51,9 @@ class ContainerPagesIT {
                 .map(line -> Pattern.compile("birch|cedar").matcher(line).replaceAll(name -> names.get(name.group())))
                 .toList();
         for (ConsoleBlock block : ConsoleBlock.of(page, lines)) {
-            assertThat(block.isRun()).as("%s line %d is run", page, block.line()).isTrue();
+            assertThat(block.isRun())
+                    .as("%s line %d is run", page, block.line())
+                    .isTrue();
             assertThat(pages.run(block)).isEmpty();
         }
     }

@@ -116,12 +116,16 @@ class ContainerVolumesIT {
                  "volumes": [{"kind": "network", "source": "data", "target": "/data"}]}""");
         network.deploy("--file", file.toString());
         int holder = network.holders("notes").getFirst();
-        network.container("exec", "notes", "--", "sh", "-c", "echo last >/data/file").ok();
+        network.container("exec", "notes", "--", "sh", "-c", "echo last >/data/file")
+                .ok();
         NodeProcess drained = network.nodes.get(holder);
         assertThat(drained.send("node", "maintenance", "30").ok().out()).contains("The node is drained.");
         assertThat(network.containers("notes", holder)).isEmpty();
         await().atMost(LONGEST).until(() -> network.holders("notes").equals(List.of(NODES - holder)));
-        assertThat(network.container("exec", "notes", "--", "cat", "/data/file").ok().out()).contains("last");
+        assertThat(network.container("exec", "notes", "--", "cat", "/data/file")
+                        .ok()
+                        .out())
+                .contains("last");
         drained.send("node", "maintenance", "off").ok();
         network.undeploy("notes");
     }

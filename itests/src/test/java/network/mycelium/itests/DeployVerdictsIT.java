@@ -46,7 +46,10 @@ class DeployVerdictsIT {
     }
 
     private static String exec(String deployment, String command) throws IOException {
-        return network.container("exec", deployment, "--", "sh", "-c", command).ok().out().strip();
+        return network.container("exec", deployment, "--", "sh", "-c", command)
+                .ok()
+                .out()
+                .strip();
     }
 
     @Test
@@ -65,20 +68,23 @@ class DeployVerdictsIT {
                 {"name": "db", "image": "redis", "security": {"readOnly": true},
                  "volumes": [{"source": "files", "target": "/var", "readOnly": true}]}""");
         network.deploy("--file", file.toString(), "--wait", "90");
-        assertThat(exec("db", "redis-cli set answer 42; ls -d /var/log; touch /var/new 2>/dev/null || echo read-only")).isEqualTo("OK\n/var/log\nread-only");
+        assertThat(exec("db", "redis-cli set answer 42; ls -d /var/log; touch /var/new 2>/dev/null || echo read-only"))
+                .isEqualTo("OK\n/var/log\nread-only");
         assertThat(refused("deploy", "db", "--replicas", "2")).contains("each node runs at most one");
         network.container("scale", "db", "0").ok();
         network.awaitGone("db");
         network.deploy("db", "--replicas", "1");
         assertThat(exec("db", "redis-cli get answer")).isEqualTo("42");
 
-        assertThat(node.send("volume", "choose", "db", "founder", "--empty").exit()).isNotZero();
+        assertThat(node.send("volume", "choose", "db", "founder", "--empty").exit())
+                .isNotZero();
         node.send("volume", "choose", "db", "founder", "--empty", "--yes").ok();
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(rows(node, "volume", "list", "db"))
                         .extracting(row -> row.getString("copy"))
                         .containsExactly("current", "retained", "current", "retained"));
-        await().atMost(SOON).untilAsserted(() -> assertThat(exec("db", "redis-cli dbsize")).isEqualTo("0"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(exec("db", "redis-cli dbsize")).isEqualTo("0"));
         network.undeploy("db");
     }
 
@@ -87,7 +93,8 @@ class DeployVerdictsIT {
         // The node cannot mount its own files into a read-only /etc.
         network.deploy("locked", "--image", "redis", "--volume", "etc:/etc:ro", "--wait", "0");
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(network.container("services", "locked").ok().out())
+                .untilAsserted(() -> assertThat(
+                                network.container("services", "locked").ok().out())
                         .contains("runc run failed", "read-only file system"));
         network.undeploy("locked");
     }

@@ -80,7 +80,9 @@ class Format1IT {
         Multiaddr address = Multiaddr.parse(TestNetwork.address(other));
         Files.writeString(
                 temp.resolve(name + "/state/peers"),
-                "%s %d %s\n".formatted(address.peer().orElseThrow(), Instant.now().getEpochSecond(), address.withoutPeer()));
+                "%s %d %s\n"
+                        .formatted(
+                                address.peer().orElseThrow(), Instant.now().getEpochSecond(), address.withoutPeer()));
     }
 
     private static void awaitAnswer(NodeProcess node, String expected, String... command) {
@@ -112,7 +114,8 @@ class Format1IT {
         awaitAnswer(cedar, "tuner heard: why", "tuner:answer", "why");
         awaitAnswer(cedar, "network of format 1", "component", "why", "tuner");
         assertThat(rows(founder, "node", "config", "network.mycelium.repository.cache"))
-                .anyMatch(row -> row.get("setting").equals("retention.hours") && row.get("value").toString().equals("6"));
+                .anyMatch(row -> row.get("setting").equals("retention.hours")
+                        && row.get("value").toString().equals("6"));
         assertThat(rows(founder, "component", "history", "greeter"))
                 .anyMatch(row -> row.toString().toLowerCase(Locale.ROOT).contains("loaded"));
         await().untilAsserted(() -> {
@@ -120,7 +123,12 @@ class Format1IT {
             assertThat(health.exit()).isOne();
             assertThat(health.out() + health.err()).contains("run `network upgrade` on the founder");
         });
-        assertThat(founder.send("network", "upgrade", "--recovery-file", temp.resolve("unused").toString()).err())
+        assertThat(founder.send(
+                                "network",
+                                "upgrade",
+                                "--recovery-file",
+                                temp.resolve("unused").toString())
+                        .err())
                 .contains("directive greeter: a proposal", "--yes");
         assertThat(temp.resolve("unused")).doesNotExist();
     }
@@ -169,14 +177,16 @@ class Format1IT {
             String[] words = line.split(" ");
             for (String option : Arrays.copyOfRange(words, 2, words.length)) {
                 // The last option fails the command before it does anything.
-                softly.assertThat(founder.send(words[0], words[1], option, "1", "--no-such-option").err())
+                softly.assertThat(founder.send(words[0], words[1], option, "1", "--no-such-option")
+                                .err())
                         .contains("--no-such-option");
             }
         }
         founder.send("network", "direct", "greeter", "--on", "1").ok();
         List<String> answers = Files.readAllLines(temp.resolve("answers.txt"));
         for (int i = 0; i < answers.size(); i += 2) {
-            String now = founder.send((answers.get(i) + " --json").split(" ")).ok().out();
+            String now =
+                    founder.send((answers.get(i) + " --json").split(" ")).ok().out();
             softly.assertThat(fields(now)).as(answers.get(i)).containsAll(fields(answers.get(i + 1)));
         }
         softly.assertAll();
@@ -202,7 +212,8 @@ class Format1IT {
 
     /// The distribution has a greeter of the same version, so the digests tell which one runs.
     private void checkOldGreeter(NodeProcess birch) throws Exception {
-        birch.send("repo", "remove", NodeProcess.dist().resolve("repository").toString()).ok();
+        birch.send("repo", "remove", NodeProcess.dist().resolve("repository").toString())
+                .ok();
         birch.send("component", "load", "greeter").ok();
         assertThat(birch.send("greeter:greet", "Ada").ok().out()).contains("Hello, Ada!");
         assertThat(Files.readString(temp.resolve("birch/state/components.journal"), StandardCharsets.ISO_8859_1))
@@ -214,7 +225,9 @@ class Format1IT {
         try (var network = new TestNetwork(temp)) {
             List<NodeProcess> nodes = network.nodes("founder", "birch");
             NodeProcess founder = nodes.getFirst();
-            assertThat(founder.send("network", "init", "net", "--threshold", "0").err()).contains("expected 1 to 64");
+            assertThat(founder.send("network", "init", "net", "--threshold", "0")
+                            .err())
+                    .contains("expected 1 to 64");
             var created = new JSONObject(founder.send(
                             "network", "init", "net", "--threshold", "1", "--recovery-file", network.codes(), "--json")
                     .ok()
@@ -224,7 +237,8 @@ class Format1IT {
             network.join(founder, nodes.getLast(), "birch", "--access", "full");
             NodeProcess.Answer health = founder.send("node", "health");
             assertThat(health.out() + health.err()).contains("network charter add birch");
-            founder.send("network", "charter", "add", "birch", "--code", network.codes()).ok();
+            founder.send("network", "charter", "add", "birch", "--code", network.codes())
+                    .ok();
             assertThat(founder.send("network", "charter").ok().out()).contains("*: 1");
             await().untilAsserted(() -> founder.send("node", "health").ok());
         }
@@ -236,7 +250,8 @@ class Format1IT {
         Format1Fixture.unpack(temp);
         Set<String> now = new TreeSet<>();
         try (Stream<Path> files = Files.walk(NodeProcess.dist().resolve("core"))) {
-            for (Path jar : files.filter(file -> file.toString().matches(".*\\.api-[^/]*\\.jar")).toList()) {
+            for (Path jar : files.filter(file -> file.toString().matches(".*\\.api-[^/]*\\.jar"))
+                    .toList()) {
                 now.addAll(members(jar));
             }
         }
@@ -255,7 +270,8 @@ class Format1IT {
         List<String> members = new ArrayList<>();
         try (var zip = new ZipInputStream(Files.newInputStream(jar))) {
             for (ZipEntry entry; (entry = zip.getNextEntry()) != null; ) {
-                ClassModel type = entry.getName().endsWith(".class") ? ClassFile.of().parse(zip.readAllBytes()) : null;
+                ClassModel type =
+                        entry.getName().endsWith(".class") ? ClassFile.of().parse(zip.readAllBytes()) : null;
                 if (type != null && type.flags().has(AccessFlag.PUBLIC)) {
                     String name = type.thisClass().asInternalName();
                     members.add(name);

@@ -70,7 +70,8 @@ class MembershipStatesIT {
         network.join(founder, member, "node1", "--labels", "site=bonn");
         assertThat(node1(founder).getString("state")).isEqualTo("member");
         assertThat(node1(founder).getJSONArray("labels")).containsExactly("site=bonn");
-        assertThat(node1(founder).getString("expires")).isGreaterThan(node1(founder).getString("issued"));
+        assertThat(node1(founder).getString("expires"))
+                .isGreaterThan(node1(founder).getString("issued"));
         assertThat(rows(founder, "network", "quota"))
                 .anyMatch(row -> row.getString("kinds").equals("member") && row.getInt("objects") == 2);
         assertThat(rows(founder, "network", "compact")).isEmpty();

@@ -225,7 +225,8 @@ public record Directive(
 
     /// Whether an instance stores data on its nodes. One that does runs only where its current data is.
     ///
-    /// @param homes the first owner of each replica's data, or the one that an operator chose. Set when it is signed
+    /// @param homes the first owner of each replica's data, or the one that an operator chose. Set
+    /// when it is signed
     public record State(Kind kind, List<Home> homes) {
         /// Of a directive that does not say. The component decides.
         public static final State UNDECLARED = of(Kind.UNDECLARED);

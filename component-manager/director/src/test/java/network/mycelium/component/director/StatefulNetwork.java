@@ -305,7 +305,9 @@ final class StatefulNetwork {
 
     private void hear(Node node, Node from, LiveMember beat) throws IOException {
         LiveMember said = random.nextInt(3) == 0 ? before.getOrDefault(from.number, beat) : beat;
-        node.inbox.put(from.number, new LiveMember(from.peer, said.member(), said.state(), said.roles(), said.maintained(), now));
+        node.inbox.put(
+                from.number,
+                new LiveMember(from.peer, said.member(), said.state(), said.roles(), said.maintained(), now));
         // A node that has just started syncs before it counts as settled.
         if (random.nextInt(3) == 0 || now - node.booted < BootPhase.SETTLE.toMillis()) {
             for (Inventory inventory : from.ledger.inventories()) {

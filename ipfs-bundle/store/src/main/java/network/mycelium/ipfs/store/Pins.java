@@ -48,7 +48,8 @@ public final class Pins {
     /// The same root pinned again gets the new name. CIDs of version 0 and 1 are roots of their own.
     ///
     /// @param name for people; may be empty; at most [#MAX_NAME] characters
-    /// @throws IOException if a block cannot be had, is malformed or has an unknown codec, if there is no room, or if
+    /// @throws IOException if a block cannot be had, is malformed or has an unknown codec, if there
+    /// is no room, or if
     ///     the root is pinned in the other way; nothing is pinned then
     public void add(Cid root, String name, boolean recursive, BlockSource source) throws IOException {
         if (name.length() > MAX_NAME) {

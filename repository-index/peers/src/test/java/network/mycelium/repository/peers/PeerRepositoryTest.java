@@ -176,7 +176,8 @@ class PeerRepositoryTest {
         new Node().repository.offer(published, PUBLISHER);
         Node later = new Node();
         await().until(() -> !later.trusted.isEmpty());
-        assertThat(Path.of(later.trusted.getFirst().location()).resolve("index.xml.sig")).hasContent("signature");
+        assertThat(Path.of(later.trusted.getFirst().location()).resolve("index.xml.sig"))
+                .hasContent("signature");
     }
 
     @Test

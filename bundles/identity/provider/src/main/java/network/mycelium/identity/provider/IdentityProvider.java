@@ -286,7 +286,9 @@ public final class IdentityProvider implements NetworkIdentity {
         }
         Founding founding = init(name, recovery);
         try {
-            membership.statements().publish(RequestedThreshold.REGISTER, body, ChronoUnit.CENTURIES.getDuration(), "say");
+            membership
+                    .statements()
+                    .publish(RequestedThreshold.REGISTER, body, ChronoUnit.CENTURIES.getDuration(), "say");
         } catch (IdentityException e) {
             // Nobody has seen the recovery codes.
             end();

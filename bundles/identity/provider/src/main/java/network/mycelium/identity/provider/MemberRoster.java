@@ -20,7 +20,8 @@ record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId se
         implements StatementCompaction.Peers {
     List<MemberStatus> statuses() {
         return documents.view(MemberView::statuses).stream()
-                .map(one -> one.state() != State.REVOKED && presence.hasLeft(one.member().peer())
+                .map(one -> one.state() != State.REVOKED
+                                && presence.hasLeft(one.member().peer())
                         ? new MemberStatus(one.member(), State.LEFT)
                         : one)
                 .toList();
@@ -33,7 +34,8 @@ record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId se
 
     /// Forgets that members left once they are revoked.
     void prune() {
-        if (documents.read(holding -> holding.missingPin().isEmpty() && holding.missingLists().isEmpty())) {
+        if (documents.read(holding ->
+                holding.missingPin().isEmpty() && holding.missingLists().isEmpty())) {
             presence.retainDepartures(statuses().stream()
                     .filter(one -> one.state() != State.REVOKED)
                     .map(one -> one.member().peer())

@@ -58,7 +58,13 @@ class Format1UpgradeTest extends TestNodes {
         assertThat(node.identity.network().orElseThrow().name()).isEqualTo("meadow");
         assertThat(node.identity.members())
                 .extracting(m -> "%s %s %s %s %s %d"
-                        .formatted(m.name(), m.access(), m.roles(), m.labels(), m.revoked(), m.formerKeys().size()))
+                        .formatted(
+                                m.name(),
+                                m.access(),
+                                m.roles(),
+                                m.labels(),
+                                m.revoked(),
+                                m.formerKeys().size()))
                 .containsExactlyInAnyOrder(
                         "founder FULL [sclerotium] {} false 1",
                         "birch FULL [hypha] {} false 0",
@@ -135,7 +141,10 @@ class Format1UpgradeTest extends TestNodes {
     void the_founder_takes_from_members_what_its_damaged_file_has_lost() throws Exception {
         Path statements = files("founder").resolve("statements");
         String bytes = Files.readString(statements, StandardCharsets.ISO_8859_1);
-        Files.writeString(statements, bytes.replace("tuner", "tuned").replace("dead", "dear") + "torn", StandardCharsets.ISO_8859_1);
+        Files.writeString(
+                statements,
+                bytes.replace("tuner", "tuned").replace("dead", "dear") + "torn",
+                StandardCharsets.ISO_8859_1);
         Path audit = files("founder").resolve("audit.log");
         Files.writeString(audit, Files.readString(audit).replace("\trevoke\t", "\tpraise\t"));
         TestNode founder = old("founder");
@@ -155,7 +164,13 @@ class Format1UpgradeTest extends TestNodes {
         byte[] audit = Files.readAllBytes(folder.resolve("audit.log"));
         TestNode founder = old("founder");
         for (String step : List.of(
-                "genesis.format1", "audit.log.format1", "tickets.format1", "rotation.format1", "signer", "documents", "succession")) {
+                "genesis.format1",
+                "audit.log.format1",
+                "tickets.format1",
+                "rotation.format1",
+                "signer",
+                "documents",
+                "succession")) {
             Path obstacle = Files.createDirectories(folder.resolve(step).resolve("obstacle"));
             assertThatThrownBy(() -> upgrade(founder)).as(step).isInstanceOf(IOException.class);
             Files.delete(obstacle);
@@ -166,7 +181,8 @@ class Format1UpgradeTest extends TestNodes {
         upgrade(founder);
         assertWhole(founder);
         assertThat(folder.resolve("audit.log.format1")).hasBinaryContent(audit);
-        assertThat(founder.identity.audit()).hasSize((int) new String(audit, StandardCharsets.UTF_8).lines().count() + 1);
+        assertThat(founder.identity.audit())
+                .hasSize((int) new String(audit, StandardCharsets.UTF_8).lines().count() + 1);
     }
 
     @Test
@@ -180,7 +196,9 @@ class Format1UpgradeTest extends TestNodes {
             Charters.Charter charter = i == 1
                     ? founder.charters.present()
                     : founder.charters.proposals().getFirst().charter();
-            charter.rules().stream().filter(rule -> rule.kind().equals("*")).forEach(rule -> needed.add(rule.operators()));
+            charter.rules().stream()
+                    .filter(rule -> rule.kind().equals("*"))
+                    .forEach(rule -> needed.add(rule.operators()));
         }
         assertThat(needed).containsExactly(2, 3);
     }

@@ -67,7 +67,10 @@ class LongLifeTest extends TestNodes {
         stop(founder, birch, cedar);
 
         TestNode warned = start(birch, 88);
-        assertThat(problems(warned)).singleElement().asString().contains("certificates expire in 1 days", "birch, cedar");
+        assertThat(problems(warned))
+                .singleElement()
+                .asString()
+                .contains("certificates expire in 1 days", "birch, cedar");
         assertThat(new MembershipMetrics(warned.monitor).read())
                 .filteredOn(metric -> metric.name().equals("mycelium_certificate_expiry_timestamp_seconds"))
                 .flatExtracting(metric -> metric.samples())
@@ -193,7 +196,10 @@ class LongLifeTest extends TestNodes {
                     await().pollDelay(Duration.ZERO).until(() -> approver.statements.waits("directive", key));
                     approver.statements.approve("directive", key);
                     await().pollDelay(Duration.ZERO)
-                            .until(() -> by.statements.find("directive", key).filter(said::isSame).isPresent());
+                            .until(() -> by.statements
+                                    .find("directive", key)
+                                    .filter(said::isSame)
+                                    .isPresent());
                 }
             }
         }
@@ -206,7 +212,8 @@ class LongLifeTest extends TestNodes {
         TestNode birch = joined(founder, "birch", Access.STANDARD);
         founder.statements.publish("directive", "stays", new byte[] {1}, FOREVER);
         founder.statements.publish("directive", "job0", new byte[] {1}, FOREVER);
-        await().until(() -> birch.statements.of("directive").size() == 2 && founder.presence.present().size() == 2);
+        await().until(() -> birch.statements.of("directive").size() == 2
+                && founder.presence.present().size() == 2);
         stop(birch);
 
         createAndRemove(founder, null, 600);
@@ -218,7 +225,9 @@ class LongLifeTest extends TestNodes {
         assertThat(back.statements.find("directive", "job0")).isEmpty();
         founder.monitor.compact(false);
         founder.restart();
-        assertThat(founder.statements.of("directive")).singleElement().matches(one -> one.key().equals("stays"));
+        assertThat(founder.statements.of("directive"))
+                .singleElement()
+                .matches(one -> one.key().equals("stays"));
     }
 
     @Test

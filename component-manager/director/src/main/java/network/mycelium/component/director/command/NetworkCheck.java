@@ -50,7 +50,8 @@ public final class NetworkCheck implements HealthCheck {
         Host self = host;
         String peer = self == null ? "" : self.id().toString();
         // The others are not silent if they refuse this node; the check `membership` reports that.
-        boolean member = self == null || nodes.stream().anyMatch(node -> node.peer().equals(peer));
+        boolean member =
+                self == null || nodes.stream().anyMatch(node -> node.peer().equals(peer));
         if (member && !silent.isEmpty()) {
             problems.add(
                     new Problem(

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 /// Inventories on the wire, and what a ledger makes of them.
 class StateLedgerTest {
     private static final String KEY = "containers/db";
-    private static final Binding FIRST =
-            new Binding(KEY, 2, 1, 7, 3, Members.id(1), List.of(Members.id(3)), Members.id(2), Start.EXISTING, true, true);
+    private static final Binding FIRST = new Binding(
+            KEY, 2, 1, 7, 3, Members.id(1), List.of(Members.id(3)), Members.id(2), Start.EXISTING, true, true);
     private static final StateCopy COPY =
             new StateCopy(KEY, "volume", "db_data", 5, 10, Instant.ofEpochMilli(9), StateCopy.Use.PRIMARY);
 
@@ -29,7 +29,8 @@ class StateLedgerTest {
 
     @Test
     void an_inventory_is_read_as_it_was_written() {
-        assertThat(Schema.of("mycelium/component/v1/inventory.proto").objections()).isEmpty();
+        assertThat(Schema.of("mycelium/component/v1/inventory.proto").objections())
+                .isEmpty();
         assertThat(Inventory.parse(inventory(4, FIRST).toBytes())).isEqualTo(inventory(4, FIRST));
         assertThatThrownBy(() -> Inventory.parse(new byte[0])).isInstanceOf(IllegalArgumentException.class);
     }

@@ -80,7 +80,8 @@ class JournalMigrationTest {
         var core = new NodeSet.ComponentRecord(
                 "core", "0.2.0", "00".repeat(32), List.of(), List.of("operator"), false, false, "", List.of());
         components.put(core.key(), core);
-        assertThat(JournalMigration.migrate(file, old, set.next(components, set.bundles())).components())
+        assertThat(JournalMigration.migrate(file, old, set.next(components, set.bundles()))
+                        .components())
                 .isEqualTo(set.components());
     }
 }

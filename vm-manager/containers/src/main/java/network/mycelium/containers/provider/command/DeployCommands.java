@@ -81,7 +81,13 @@ public final class DeployCommands implements CommandGroup {
                                                 1)
                                         .with(DeploymentWords.FLAGS, DeploymentWords.VALUED),
                                 Command.of("undeploy", "DEPLOYMENT", "End a deployment on all nodes", 1, 1),
-                                Command.of("scale", "DEPLOYMENT N|all [--force]", "Say how many replicas there should be", 2, 2).flags("--force"),
+                                Command.of(
+                                                "scale",
+                                                "DEPLOYMENT N|all [--force]",
+                                                "Say how many replicas there should be",
+                                                2,
+                                                2)
+                                        .flags("--force"),
                                 Command.of(
                                         "services",
                                         "[DEPLOYMENT]",
@@ -205,7 +211,8 @@ public final class DeployCommands implements CommandGroup {
         machines.release(Optional.of(Directing.document(directive).deployment()));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
-                : "%s ends on all nodes.%s".formatted(instance, kept(Directing.document(directive).deployment()));
+                : "%s ends on all nodes.%s"
+                        .formatted(instance, kept(Directing.document(directive).deployment()));
     }
 
     private static String kept(Deployment deployment) {
@@ -217,8 +224,8 @@ public final class DeployCommands implements CommandGroup {
 
     private Object scale(Arguments a) throws Exception {
         Object replicas = a.word(1).equals("all") ? "all" : (Object) a.word(1, DeployCommands::number);
-        Directive directive =
-                director.change(Directing.key(a.word(0)), now -> directing.scaled(a.word(0), replicas), a.has("--force"));
+        Directive directive = director.change(
+                Directing.key(a.word(0)), now -> directing.scaled(a.word(0), replicas), a.has("--force"));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
                 : "%s gets %s."

@@ -30,7 +30,8 @@ public final class DeploymentParts implements DesiredKind {
     private static final String IMAGE = "image";
     private static final String PORTS = "ports";
     /// What the part's own name says, and what the network chose.
-    private static final Set<String> NOT_SAID = Set.of(NAME, NAMESPACE, "address", "uid", "revision", Document.IMAGE_VOLUMES, Machine.Assigned.FIELD);
+    private static final Set<String> NOT_SAID =
+            Set.of(NAME, NAMESPACE, "address", "uid", "revision", Document.IMAGE_VOLUMES, Machine.Assigned.FIELD);
 
     private final Director director;
     private final Directing directing;
@@ -44,19 +45,22 @@ public final class DeploymentParts implements DesiredKind {
             @Reference InstanceStates states,
             @Reference SealedStatements sealed,
             @Reference Volumes volumes) {
-        this(new MachineChanges(director, new Directing(engine.addresses(), director, volumes::near), states, sealed), new Preparation() {
-            @Override
-            public Document prepare(Document document, Directing directing) throws Exception {
-                Document pinned = new Pinning(engine, directing).pinned(document, false);
-                VolumeKeys.prepare(pinned.deployment(), sealed);
-                return pinned;
-            }
+        this(
+                new MachineChanges(
+                        director, new Directing(engine.addresses(), director, volumes::near), states, sealed),
+                new Preparation() {
+                    @Override
+                    public Document prepare(Document document, Directing directing) throws Exception {
+                        Document pinned = new Pinning(engine, directing).pinned(document, false);
+                        VolumeKeys.prepare(pinned.deployment(), sealed);
+                        return pinned;
+                    }
 
-            @Override
-            public void findImage(Document document, Directing directing) throws Exception {
-                new Pinning(engine, directing).pinned(document, false);
-            }
-        });
+                    @Override
+                    public void findImage(Document document, Directing directing) throws Exception {
+                        new Pinning(engine, directing).pinned(document, false);
+                    }
+                });
     }
 
     DeploymentParts(MachineChanges machines, Preparation preparation) {

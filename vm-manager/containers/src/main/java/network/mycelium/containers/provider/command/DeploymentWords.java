@@ -199,7 +199,9 @@ final class DeploymentWords {
         switch (target.length == 1 ? "rw" : target[1]) {
             case "ro" -> volume.put("readOnly", true);
             case "rw" -> {}
-            default -> throw new UsageException("Invalid option \"%s\" in --volume %s: expected ro or rw.".formatted(target[1], word));
+            default ->
+                throw new UsageException(
+                        "Invalid option \"%s\" in --volume %s: expected ro or rw.".formatted(target[1], word));
         }
         return volume;
     }

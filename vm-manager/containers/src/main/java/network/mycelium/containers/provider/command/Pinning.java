@@ -50,8 +50,11 @@ record Pinning(Engine engine, Directing directing, boolean fetches, Warnings war
             fields.put("ports", image.config().ports());
         }
         fields.remove(Document.IMAGE_VOLUMES);
-        if (!image.config().volumes().isEmpty() && document.deployment().machine().isEmpty()) {
-            fields.put(Document.IMAGE_VOLUMES, image.config().volumes().stream().sorted().toList());
+        if (!image.config().volumes().isEmpty()
+                && document.deployment().machine().isEmpty()) {
+            fields.put(
+                    Document.IMAGE_VOLUMES,
+                    image.config().volumes().stream().sorted().toList());
         }
         // Another image behind the same tag is another revision.
         return directing.changed(fields, true);

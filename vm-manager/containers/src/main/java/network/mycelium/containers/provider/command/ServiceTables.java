@@ -56,7 +56,9 @@ record ServiceTables(Director director, Directing directing, Services services, 
         Directive directive = directing.named(instance);
         Deployment deployment = Directing.document(directive).deployment();
         Map<String, String> problems = new LinkedHashMap<>();
-        director.nodes().forEach(node -> reported(node, directive).findFirst().ifPresent(why -> problems.put(node.peer(), why)));
+        director.nodes()
+                .forEach(
+                        node -> reported(node, directive).findFirst().ifPresent(why -> problems.put(node.peer(), why)));
         List<Replica> replicas = services.all().stream()
                 .filter(view -> view.key().equals(deployment.key()))
                 .flatMap(view -> view.replicas().stream())
@@ -71,7 +73,8 @@ record ServiceTables(Director director, Directing directing, Services services, 
                 problems.getOrDefault(replica.node(), "")));
         replicas.forEach(replica -> problems.remove(replica.node()));
         problems.forEach((node, why) -> table.row("", name(node), Optional.empty(), "no", deployment.revision(), why));
-        director.shortfall(directive).forEach(why -> table.row("", "", Optional.empty(), "no", deployment.revision(), why));
+        director.shortfall(directive)
+                .forEach(why -> table.row("", "", Optional.empty(), "no", deployment.revision(), why));
         return table;
     }
 
@@ -87,7 +90,8 @@ record ServiceTables(Director director, Directing directing, Services services, 
     /// What was reported of the rollout of an earlier directive is left out.
     private static Stream<String> reported(NodeReport node, Directive directive) {
         return node.components().stream()
-                .filter(running -> running.component().equals(directive.key()) && !running.problem().isEmpty())
+                .filter(running -> running.component().equals(directive.key())
+                        && !running.problem().isEmpty())
                 .filter(running -> !Set.of("REJECTED", "HALTED").contains(running.state())
                         || running.version().equals(Long.toString(directive.sequence())))
                 .map(Director.Running::problem);

@@ -39,10 +39,12 @@ record Wait(
             long now = nanos.getAsLong();
             String problems = String.join("; ", ServiceTables.problems(director, directive, director.nodes()));
             if (now - begun > SETTLED && directive.rollout().isEmpty() && problems.contains(Deployments.CRASH_LOOP)) {
-                throw new IllegalStateException("%s does not run. %s%nIt is restarted; `container logs %s` may tell more."
-                        .formatted(deployment.instance(), problems, deployment.instance()));
+                throw new IllegalStateException(
+                        "%s does not run. %s%nIt is restarted; `container logs %s` may tell more."
+                                .formatted(deployment.instance(), problems, deployment.instance()));
             }
-            if (director.shortfall(directive).isEmpty() || serving < Math.min(wanted, director.placement(directive).size())) {
+            if (director.shortfall(directive).isEmpty()
+                    || serving < Math.min(wanted, director.placement(directive).size())) {
                 placed = now;
             } else if (now - placed > SETTLED) {
                 throw new IllegalStateException("%d of %d replicas serve. %s%nThe others start when that changes."

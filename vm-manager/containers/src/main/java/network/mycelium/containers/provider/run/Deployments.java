@@ -136,9 +136,12 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     /// Restarts the containers that an operator chose to start empty on this node.
     private void rebound() {
         all.forEach((instance, here) -> {
-            if (here.running().stream().anyMatch(one -> !one.isWithdrawn() && one.deployment().hasLocalVolume())
+            if (here.running().stream()
+                            .anyMatch(one ->
+                                    !one.isWithdrawn() && one.deployment().hasLocalVolume())
                     && states.bindings("containers/" + instance).stream()
-                            .anyMatch(one -> one.owner().equals(engine.node()) && one.start() == StateBinding.Start.EMPTY)) {
+                            .anyMatch(one ->
+                                    one.owner().equals(engine.node()) && one.start() == StateBinding.Start.EMPTY)) {
                 here.restart(false);
             }
         });

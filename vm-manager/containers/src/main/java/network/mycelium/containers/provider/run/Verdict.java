@@ -30,7 +30,8 @@ final class Verdict {
         // One that ended waits for its restart, which may help.
         boolean failing = container.state() == Container.State.RUNNING && container.condition() == Condition.UNHEALTHY;
         boolean failed = ended || failing || container.restarts() >= RESTARTS;
-        String problem = container.restarts() >= RESTARTS ? Deployments.CRASH_LOOP + container.fault() : container.fault();
+        String problem =
+                container.restarts() >= RESTARTS ? Deployments.CRASH_LOOP + container.fault() : container.fault();
         return new Health(failed ? State.FAILED : State.STARTING, problem, document);
     }
 

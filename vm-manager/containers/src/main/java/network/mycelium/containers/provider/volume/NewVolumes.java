@@ -28,7 +28,8 @@ final class NewVolumes {
     /// @param layers of its image, the lowest first
     static void give(Deployment deployment, List<Mount> mounts, List<Path> layers) throws IOException {
         for (Volume volume : deployment.volumes()) {
-            boolean own = volume.kind() == Volume.Kind.LOCAL || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
+            boolean own =
+                    volume.kind() == Volume.Kind.LOCAL || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
             for (Mount mount : mounts) {
                 if (own && mount.target().equals(volume.target())) {
                     fill(mount, layers);
@@ -41,7 +42,8 @@ final class NewVolumes {
         // It exists until the copy is complete, so that an interrupted one is repeated.
         Path scratch = mount.source().resolveSibling("seed");
         String top = mount.target().replaceFirst("^/+", "").replaceFirst("/.*", "");
-        boolean isInImage = layers.stream().anyMatch(layer -> Files.exists(layer.resolve(top), LinkOption.NOFOLLOW_LINKS));
+        boolean isInImage =
+                layers.stream().anyMatch(layer -> Files.exists(layer.resolve(top), LinkOption.NOFOLLOW_LINKS));
         if (!isInImage || !(Files.exists(scratch) || isEmpty(mount.source()))) {
             return;
         }
@@ -53,7 +55,12 @@ final class NewVolumes {
         try {
             Optional<Path> directory = resolve(root, mount.target());
             if (directory.isPresent()) {
-                Tool.run(List.of("cp", "-a", "--remove-destination", directory.get() + "/.", mount.source().toString()));
+                Tool.run(List.of(
+                        "cp",
+                        "-a",
+                        "--remove-destination",
+                        directory.get() + "/.",
+                        mount.source().toString()));
                 Tool.run(List.of("sync", "-f", mount.source().toString()));
             }
         } finally {
@@ -105,7 +112,9 @@ final class NewVolumes {
         int links = 0;
         while (!rest.isEmpty() && links <= MAX_LINKS) {
             String name = rest.poll();
-            Path next = name.equals("..") && at.equals(root) ? root : at.resolve(name).normalize();
+            Path next = name.equals("..") && at.equals(root)
+                    ? root
+                    : at.resolve(name).normalize();
             if (Files.isSymbolicLink(next)) {
                 Path to = Files.readSymbolicLink(next);
                 List.of(to.toString().split("/")).reversed().forEach(rest::addFirst);

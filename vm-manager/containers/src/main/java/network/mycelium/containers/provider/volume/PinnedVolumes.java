@@ -94,7 +94,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         List<VolumeName> own = volumes.store().names().stream()
                 .flatMap(name -> VolumeName.parse(name).stream())
                 .filter(name -> name.instance().equals(instance))
-                .filter(name -> name.in(deployment).isPresent() || VolumeStore.original(name.source()).equals(name.source()))
+                .filter(name -> name.in(deployment).isPresent()
+                        || VolumeStore.original(name.source()).equals(name.source()))
                 .toList();
         missing.remove(instance);
         if (start == StateBinding.Start.EXISTING && own.isEmpty()) {
@@ -106,7 +107,9 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             return;
         }
         for (VolumeName name : own) {
-            if (name.in(deployment).filter(one -> one.kind() == Volume.Kind.LOCAL).isPresent()) {
+            if (name.in(deployment)
+                    .filter(one -> one.kind() == Volume.Kind.LOCAL)
+                    .isPresent()) {
                 String aside = volumes.store().setAside(name.toString());
                 LOG.log(Level.WARNING, "{0} starts empty, as an operator chose; its old data is in {1}", name, aside);
             }

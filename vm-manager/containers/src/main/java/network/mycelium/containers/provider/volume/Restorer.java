@@ -83,9 +83,8 @@ record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<Con
     }
 
     private void replace(Path data, boolean isAlone) throws IOException {
-        Optional<String> aside = isAlone || new OwnArchives(data).hasChanged()
-                ? Optional.of(store.asideName(name))
-                : Optional.empty();
+        Optional<String> aside =
+                isAlone || new OwnArchives(data).hasChanged() ? Optional.of(store.asideName(name)) : Optional.empty();
         store.close(name);
         store.replace(name, name + NEXT, aside);
         store.open(name, key);

@@ -42,7 +42,8 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
             Tool.run(List.of("sync", partial.toString()));
             AtomicFiles.move(partial, file);
         } catch (TooLargeException e) {
-            throw new IOException("%s is too large to export while it is in use. Stop its container first.".formatted(name), e);
+            throw new IOException(
+                    "%s is too large to export while it is in use. Stop its container first.".formatted(name), e);
         } finally {
             Files.deleteIfExists(partial);
         }
@@ -71,7 +72,9 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
             try (InputStream archive = Files.newInputStream(file)) {
                 Archive.into(data, archive, Optional.empty());
             } catch (IOException e) {
-                throw new IOException("%s was not imported; it must be an uncompressed tar file: %s".formatted(file, e.getMessage()), e);
+                throw new IOException(
+                        "%s was not imported; it must be an uncompressed tar file: %s".formatted(file, e.getMessage()),
+                        e);
             } finally {
                 store.close(incoming);
             }

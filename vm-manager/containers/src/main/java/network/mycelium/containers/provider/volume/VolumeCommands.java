@@ -80,7 +80,12 @@ public final class VolumeCommands implements CommandGroup {
         return CommandList.of(
                         "volume",
                         List.of(
-                                Command.of("list", "[DEPLOYMENT]", "List the volumes of all nodes, and which are current", 0, 1),
+                                Command.of(
+                                        "list",
+                                        "[DEPLOYMENT]",
+                                        "List the volumes of all nodes, and which are current",
+                                        0,
+                                        1),
                                 Command.of(
                                                 "choose",
                                                 "DEPLOYMENT NODE [--replica N] [--empty] [--yes]",
@@ -91,9 +96,15 @@ public final class VolumeCommands implements CommandGroup {
                                         .valued("--replica"),
                                 Command.of("grow", "VOLUME SIZE", "Enlarge a volume of this node", 2, 2),
                                 Command.of("export", "VOLUME FILE", "Write a volume of this node to a tar file", 2, 2),
-                                Command.of("import", "VOLUME FILE [--yes]", "Create a volume on this node from a tar file", 2, 2)
+                                Command.of(
+                                                "import",
+                                                "VOLUME FILE [--yes]",
+                                                "Create a volume on this node from a tar file",
+                                                2,
+                                                2)
                                         .flags(YES),
-                                Command.of("remove", "VOLUME [--yes]", "Delete a volume of this node", 1, 1).flags(YES)))
+                                Command.of("remove", "VOLUME [--yes]", "Delete a volume of this node", 1, 1)
+                                        .flags(YES)))
                 .allow(Access.READ_ONLY, "list")
                 .usesKey("choose")
                 .answers("[name, node, copy, used:integer, size:integer, written:time, reachable:flag]", "list");
@@ -151,8 +162,8 @@ public final class VolumeCommands implements CommandGroup {
         NodeReport node = director.nodes().stream()
                 .filter(one -> one.name().equals(a.word(1)) || one.peer().equals(a.word(1)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no node %s. See `network nodes`.".formatted(a.word(1))));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("There is no node %s. See `network nodes`.".formatted(a.word(1))));
         if (deployment.replicas() > 1 && !a.has("--replica")) {
             throw new UsageException("%s has several replicas: name one with --replica N.".formatted(instance));
         }
@@ -161,10 +172,11 @@ public final class VolumeCommands implements CommandGroup {
         List<Located> usable = copies().filter(one -> one.copy().key().equals(key(instance)))
                 .filter(one -> one.copy().use() == StateCopy.Use.PRIMARY)
                 .toList();
-        List<Located> chosen = usable.stream().filter(one -> one.peer().equals(node.peer())).toList();
+        List<Located> chosen =
+                usable.stream().filter(one -> one.peer().equals(node.peer())).toList();
         if (!empty && chosen.isEmpty()) {
-            throw new IllegalArgumentException("%s has no volume of %s. Import one there, or add --empty."
-                    .formatted(node.name(), instance));
+            throw new IllegalArgumentException(
+                    "%s has no volume of %s. Import one there, or add --empty.".formatted(node.name(), instance));
         }
         List<String> owners = states.bindings(key(instance)).stream()
                 .filter(one -> one.replica() == replica)
@@ -185,7 +197,10 @@ public final class VolumeCommands implements CommandGroup {
     private static String described(List<Located> copies) {
         return copies.stream()
                 .map(one -> "%s on %s (%s)"
-                        .formatted(one.copy().name(), one.node(), Sizes.text(one.copy().bytes())))
+                        .formatted(
+                                one.copy().name(),
+                                one.node(),
+                                Sizes.text(one.copy().bytes())))
                 .collect(Collectors.joining(", "));
     }
 
@@ -236,10 +251,13 @@ public final class VolumeCommands implements CommandGroup {
         Optional<VolumeInfo> old = find(name.toString());
         if (old.isPresent()) {
             requireUnused(name.toString());
-            confirm(yes, "The import would replace %s (%s), which would be kept under another name."
-                    .formatted(name, Sizes.text(old.get().bytes())));
+            confirm(
+                    yes,
+                    "The import would replace %s (%s), which would be kept under another name."
+                            .formatted(name, Sizes.text(old.get().bytes())));
         }
-        boolean encrypted = declared.map(Volume::encrypted).orElse(old.filter(VolumeInfo::encrypted).isPresent());
+        boolean encrypted = declared.map(Volume::encrypted)
+                .orElse(old.filter(VolumeInfo::encrypted).isPresent());
         Optional<String> aside = archives.load(name, encrypted, old, file);
         awaitListed();
         boolean isStale = role(name.toString()).filter(Role.STALE::equals).isPresent();
@@ -258,7 +276,8 @@ public final class VolumeCommands implements CommandGroup {
     }
 
     private Optional<Role> role(String name) {
-        return copies().filter(one -> one.peer().equals(self) && one.copy().name().equals(name))
+        return copies().filter(
+                        one -> one.peer().equals(self) && one.copy().name().equals(name))
                 .map(Located::role)
                 .findFirst();
     }
@@ -282,7 +301,9 @@ public final class VolumeCommands implements CommandGroup {
                         .noneMatch(one -> one.peer().equals(self)
                                 && one.copy().key().equals(key.get())
                                 && !one.copy().kind().equals(PinnedVolumes.KIND));
-        if (wasLast && states.bindings(key.get()).stream().anyMatch(one -> one.owner().equals(self))) {
+        if (wasLast
+                && states.bindings(key.get()).stream()
+                        .anyMatch(one -> one.owner().equals(self))) {
             states.discard(key.get());
         }
         awaitListed();
@@ -308,7 +329,9 @@ public final class VolumeCommands implements CommandGroup {
         return switch (kind) {
             case "VOLUME" -> pinned.copies().stream().map(StateCopy::name).toList();
             case "DEPLOYMENT" ->
-                copies().map(one -> name(one.copy().name()).instance()).distinct().toList();
+                copies().map(one -> name(one.copy().name()).instance())
+                        .distinct()
+                        .toList();
             case "NODE" -> director.nodes().stream().map(NodeReport::name).toList();
             default -> List.of();
         };

@@ -171,8 +171,8 @@ public final class Volumes {
                 if (ContentFolders.isContent(volume.source())) {
                     yield folders.hold(contents, volume, held.ends);
                 }
-                var network =
-                        new NetworkVolume(node.get(), () -> contents, () -> coordination, store, () -> interval, last, savers);
+                var network = new NetworkVolume(
+                        node.get(), () -> contents, () -> coordination, store, () -> interval, last, savers);
                 yield network.hold(deployment, volume, VolumeKeys.key(deployment, volume, sealed), held.ends, runs);
             }
         };

@@ -75,7 +75,8 @@ class DeploymentWordsTest {
 
     @Test
     void a_volume_is_read_only_with_ro_and_other_options_are_refused() throws IOException {
-        assertThat(deployment("--image", "a", "--volume", "d:/data:ro", "--volume", "e:/more:rw").volumes())
+        assertThat(deployment("--image", "a", "--volume", "d:/data:ro", "--volume", "e:/more:rw")
+                        .volumes())
                 .containsExactly(
                         new Volume(Volume.Kind.LOCAL, "d", "/data", true, false),
                         new Volume(Volume.Kind.LOCAL, "e", "/more", false, false));

@@ -98,7 +98,8 @@ class WaitTest {
         replicas.add(Replica.elsewhere("web-1", "A", 1));
         shortfall.add("1 of 2 replicas have no node: each node runs at most one");
         assertThatThrownBy(() -> until(directing.directive(document), 300))
-                .hasMessageStartingWith("1 of 2 replicas serve. 1 of 2 replicas have no node: each node runs at most one");
+                .hasMessageStartingWith(
+                        "1 of 2 replicas serve. 1 of 2 replicas have no node: each node runs at most one");
     }
 
     @Test

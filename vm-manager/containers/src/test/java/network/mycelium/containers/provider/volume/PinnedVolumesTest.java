@@ -48,8 +48,10 @@ class PinnedVolumesTest {
         InstanceStates states = Fakes.of(
                 InstanceStates.class,
                 Map.of(
-                        "acquire", given -> new StateBinding("containers/db", 0, "A", List.of(), "", start),
-                        "commit", Fakes.doing(given -> start = Start.EXISTING)));
+                        "acquire",
+                        given -> new StateBinding("containers/db", 0, "A", List.of(), "", start),
+                        "commit",
+                        Fakes.doing(given -> start = Start.EXISTING)));
         pinned = new PinnedVolumes(volumes, states, Fakes.of(Director.class, Map.of("directives", given -> List.of())));
     }
 
@@ -68,7 +70,9 @@ class PinnedVolumesTest {
         start = Start.EXISTING;
         assertThatThrownBy(() -> write("a")).isInstanceOf(StateUnavailableException.class);
         assertThat(pinned.copies()).isEmpty();
-        assertThat(pinned.look().problems()).singleElement().matches(one -> one.problem().contains("missing"));
+        assertThat(pinned.look().problems())
+                .singleElement()
+                .matches(one -> one.problem().contains("missing"));
     }
 
     @Test

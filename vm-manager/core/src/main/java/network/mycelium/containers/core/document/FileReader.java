@@ -29,7 +29,9 @@ final class FileReader {
         List<Volume> volumes = new ArrayList<>(declared(fields));
         for (String path : fields.texts(Document.IMAGE_VOLUMES, DeploymentReader.MOST_ITEMS)) {
             String target = normalized(path);
-            if (!target.equals("/") && volumes.stream().noneMatch(one -> normalized(one.target()).equals(target))) {
+            if (!target.equals("/")
+                    && volumes.stream()
+                            .noneMatch(one -> normalized(one.target()).equals(target))) {
                 volumes.add(new Volume(Kind.LOCAL, sourceOf(target), target, false, false));
             }
         }
@@ -52,9 +54,7 @@ final class FileReader {
     /// The name of the volume that a path of the image gets: `image-var-lib-db` for `/var/lib/db`.
     private static String sourceOf(String target) {
         String name = "image" + target.replaceAll("[^A-Za-z0-9]", "-");
-        return target.matches("[A-Za-z0-9/]{1,58}")
-                ? name
-                : "%.54s-%08x".formatted(name, target.hashCode());
+        return target.matches("[A-Za-z0-9/]{1,58}") ? name : "%.54s-%08x".formatted(name, target.hashCode());
     }
 
     private static List<Volume> declared(Fields fields) {

@@ -179,8 +179,13 @@ class DocumentTest {
         Deployment deployment = Document.parse("""
                 {"name": "db", "image": "a", "security": {"readOnly": true}, "volumes": [{"target": "/tmp"}],
                  "imageVolumes": ["/tmp/", "var/lib/db", "/var/lib-db"]}""").deployment();
-        assertThat(deployment.volumes()).extracting(Volume::target).containsExactly("/tmp", "/var/lib/db", "/var/lib-db");
-        assertThat(deployment.volumes()).extracting(Volume::source).contains("image-var-lib-db").doesNotHaveDuplicates();
+        assertThat(deployment.volumes())
+                .extracting(Volume::target)
+                .containsExactly("/tmp", "/var/lib/db", "/var/lib-db");
+        assertThat(deployment.volumes())
+                .extracting(Volume::source)
+                .contains("image-var-lib-db")
+                .doesNotHaveDuplicates();
         assertThat(deployment.hasLocalVolume()).isTrue();
     }
 }

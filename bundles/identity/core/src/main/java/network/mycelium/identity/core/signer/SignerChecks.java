@@ -173,9 +173,10 @@ public final class SignerChecks {
         if (compactor().voids(said)) {
             return List.of("a compaction has overtaken it: run the command that proposed it again");
         }
-        String remedy = said.content().member().isPresent() || said.content().renewal().isPresent()
-                ? "`network charter close` frees it"
-                : "remove what is no longer needed, and run `network compact` on each operator's node";
+        String remedy =
+                said.content().member().isPresent() || said.content().renewal().isPresent()
+                        ? "`network charter close` frees it"
+                        : "remove what is no longer needed, and run `network compact` on each operator's node";
         return store
                 .shortage(self, register, said.bytes().length)
                 .map(limit -> "quota reached, %s (`network quota`); %s".formatted(limit, remedy))

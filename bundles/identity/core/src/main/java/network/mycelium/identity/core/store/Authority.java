@@ -111,7 +111,9 @@ final class Authority {
         int operators = scope.signer().isPresent() ? 1 : rule(scope.kind()).operators();
         boolean several = scope.signer().isEmpty() && operators > 0;
         return new Rule(
-                Compaction.KIND, several ? Math.max(operators, operatorsSince.size() - operators + 1) : operators, false);
+                Compaction.KIND,
+                several ? Math.max(operators, operatorsSince.size() - operators + 1) : operators,
+                false);
     }
 
     /// Whether one operator alone decides a register, so that it counts to that operator's quota.

@@ -136,7 +136,8 @@ public final class Compactor {
         Scope scope = isOwn(kind) ? Scope.of(self, kind) : Scope.shared(kind);
         return freed == 0 || spared.size() > Compaction.MAX_KEPT || isProposed(scope, body)
                 ? Optional.empty()
-                : Optional.of(new Draft(statement(scope, body), kind, freed, authority().needed(scope.register())));
+                : Optional.of(new Draft(
+                        statement(scope, body), kind, freed, authority().needed(scope.register())));
     }
 
     private long through(String kind, List<Entry> removable) {
@@ -200,8 +201,8 @@ public final class Compactor {
                 .filter(this::isPending)
                 .filter(entry ->
                         entry.statement().charter() == authority().charter().version())
-                .filter(entry -> entry.statement().sequence() <= limit
-                        || entry.signers().contains(self))
+                .filter(entry ->
+                        entry.statement().sequence() <= limit || entry.signers().contains(self))
                 .sorted(Entry.RANK.reversed())
                 .toList();
     }

@@ -111,8 +111,7 @@ final class Kept {
     /// Forgets what was said once and is over.
     void forget(long now) {
         List<Entry> over = statements.all().stream()
-                .filter(entry ->
-                        statements.authority().rule(entry.register()).once())
+                .filter(entry -> statements.authority().rule(entry.register()).once())
                 .filter(entry ->
                         entry.statement().expires() != 0 && entry.statement().expires() < now - Limits.CLOCK_TOLERANCE)
                 .toList();

@@ -47,7 +47,9 @@ record LiveHolding(Kept kept) implements Holding {
 
     @Override
     public List<Held> all(String kind) {
-        return judges() ? kept.statements.holders(kind).stream().map(Entry::held).toList() : List.of();
+        return judges()
+                ? kept.statements.holders(kind).stream().map(Entry::held).toList()
+                : List.of();
     }
 
     @Override

@@ -173,8 +173,8 @@ final class Quotas {
             alarms.add(new Alarm.Quota(owner.operator(), objects, share.slots.size(), owner.limit()));
             alarms.add(new Alarm.Quota(owner.operator(), "KiB", share.bytes >> 10, Limits.QUOTA_BYTES >> 10));
             if (other) {
-                share.ofKind.forEach((kind, count) ->
-                        alarms.add(new Alarm.Quota(owner.operator(), "objects of kind " + kind, count, Limits.OF_KIND)));
+                share.ofKind.forEach((kind, count) -> alarms.add(
+                        new Alarm.Quota(owner.operator(), "objects of kind " + kind, count, Limits.OF_KIND)));
             }
         });
         alarms.removeIf(alarm -> alarm instanceof Alarm.Quota quota && quota.used() * 10 < quota.of() * 9);

@@ -295,9 +295,7 @@ final class StatementBook {
 
     /// Enough signatures, whatever the quotas say.
     private boolean enough(Entry entry) {
-        return !entry.roots.isEmpty()
-                || authority.counting(entry)
-                        >= authority.needed(entry.register());
+        return !entry.roots.isEmpty() || authority.counting(entry) >= authority.needed(entry.register());
     }
 
     private boolean isSatisfied(Entry entry, Shelf shelf) {

@@ -124,7 +124,8 @@ class CompactionTest {
     private static void partitioned(int rule, int operators, long seed) {
         var random = new Random(seed);
         List<SimulatedSigner> all = network(
-                rule, IntStream.range(0, operators).mapToObj(i -> Stubs.key("op" + i)).toList());
+                rule,
+                IntStream.range(0, operators).mapToObj(i -> Stubs.key("op" + i)).toList());
         // The last step for each name, and the steps that each node has heard of.
         Map<String, Integer> last = new HashMap<>();
         Map<SimulatedSigner, Set<Integer>> heard = new HashMap<>();
@@ -242,8 +243,9 @@ class CompactionTest {
         sync(all);
 
         NextCharter removal = NextCharter.after(alice.store, 1, NOW).remove("op1");
-        NextCharter next = removal.standing(
-                removal.compactions().stream().map(held -> held.document().hash()).collect(Collectors.toSet()));
+        NextCharter next = removal.standing(removal.compactions().stream()
+                .map(held -> held.document().hash())
+                .collect(Collectors.toSet()));
         alice.take(Stubs.charter(next.charter().content(), ALICE, CAROL));
         next.lists().forEach(list -> alice.take(new Item.OfRoot(list).toBytes()));
         alice.take(Stubs.statement(gone.content(), ALICE, CAROL));

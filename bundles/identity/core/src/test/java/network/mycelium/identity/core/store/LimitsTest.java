@@ -68,7 +68,9 @@ class LimitsTest {
             Collections.shuffle(all, new Random(seed + order));
             var one = new DocumentStore(genesis, Stubs.CHECK);
             all.forEach(statement -> trust(one, statement, ALICE));
-            assertThat(one.holding().all().stream().map(held -> held.statement().register()).collect(Collectors.toSet()))
+            assertThat(one.holding().all().stream()
+                            .map(held -> held.statement().register())
+                            .collect(Collectors.toSet()))
                     .as("seed %d order %d", seed, order)
                     .isEqualTo(lowest);
         }
@@ -77,7 +79,8 @@ class LimitsTest {
     @Test
     void a_root_frees_places() {
         labels(Limits.OTHERS).forEach(statement -> trust(store, statement, ALICE));
-        assertThat(store.shortage(ALICE, new Register("other", "one more"), 100)).contains("8192 of 8192 objects");
+        assertThat(store.shortage(ALICE, new Register("other", "one more"), 100))
+                .contains("8192 of 8192 objects");
         assertThat(store.holding().alarms())
                 .contains(new Alarm.Quota(Optional.of(ALICE), "objects", Limits.OTHERS, Limits.OTHERS));
         Set<Hash> listed = Set.of(hash(label(0)), hash(label(1)));
@@ -86,7 +89,8 @@ class LimitsTest {
         assertThat(store.holding().missingLists()).isNotEmpty();
         assertThat(store.holding().all()).hasSize(Limits.OTHERS);
         next.lists().forEach(list -> store.offer(new Item.OfRoot(list).toBytes(), Sender.DISK, NOW));
-        assertThat(store.shortage(ALICE, new Register("other", "one more"), 100)).isEmpty();
+        assertThat(store.shortage(ALICE, new Register("other", "one more"), 100))
+                .isEmpty();
         Statement more =
                 Stubs.statement(genesis, store.holding().tip(), new Register("label", "one more"), 1, 0, new byte[0]);
         trust(store, more, ALICE);

@@ -112,7 +112,10 @@ public final class CharterSigning {
             throws IdentityException {
         Charter before = store.holding().charter();
         return switch (change) {
-            case Change.Add add -> add.sameRules() ? added(after, before, add, present) : RequestedThreshold.applied(added(after, before, add, present), store.holding());
+            case Change.Add add ->
+                add.sameRules()
+                        ? added(after, before, add, present)
+                        : RequestedThreshold.applied(added(after, before, add, present), store.holding());
             case Change.Remove(var peer, var _, var _) -> after.remove(name(before, peer));
             case Change.Replace(var peer, var next, var _) -> after.replace(name(before, peer), Key.of(next));
             case Change.Recovery(var keys) ->

@@ -104,7 +104,8 @@ public final class MembershipCommands implements CommandGroup {
                                 0,
                                 1)
                         .valued("--seed-spore", "--ticket-file", "--name"),
-                Command.of("leave", "[--force]", "Leave the network; the other members list this node as left", 0, 0).flags("--force"),
+                Command.of("leave", "[--force]", "Leave the network; the other members list this node as left", 0, 0)
+                        .flags("--force"),
                 Command.of("members", "", "List the members, their states and when their certificates expire", 0, 0),
                 Command.of("revoke", "NAME", "Revoke a membership; no data is deleted", 1, 1),
                 Command.of("readmit", "NAME PEER", "Let a revoked member in again, under another key", 2, 2),
@@ -183,14 +184,19 @@ public final class MembershipCommands implements CommandGroup {
         String file = arguments.option("--recovery-file", "");
         int threshold = arguments.number("--threshold", 1);
         if (threshold < 1 || threshold > Charter.MAX_KEYHOLDERS) {
-            throw new UsageException("Invalid --threshold %d: expected 1 to %d".formatted(threshold, Charter.MAX_KEYHOLDERS));
+            throw new UsageException(
+                    "Invalid --threshold %d: expected 1 to %d".formatted(threshold, Charter.MAX_KEYHOLDERS));
         }
         // Before the network is there, so that its codes do not get lost for a typing error.
         Path codes = file.isEmpty() ? null : NetworkArguments.ownersFile(arguments.path(file));
-        NetworkIdentity.Founding founding = arguments.has("--threshold") ? identity.init(name, recovery, threshold) : identity.init(name, recovery);
+        NetworkIdentity.Founding founding =
+                arguments.has("--threshold") ? identity.init(name, recovery, threshold) : identity.init(name, recovery);
         Map<String, Object> values = describe(founding.network());
         if (threshold > 1) {
-            values.put("threshold", "%d; until `network charter add` has named that many operators, all of them sign".formatted(threshold));
+            values.put(
+                    "threshold",
+                    "%d; until `network charter add` has named that many operators, all of them sign"
+                            .formatted(threshold));
         }
         if (!recovery) {
             values.put("recovery", "none: who gets this node's key has the network, for good");
@@ -313,7 +319,8 @@ public final class MembershipCommands implements CommandGroup {
                 .toList();
         return all.isEmpty()
                 ? ""
-                : "\nThis data stays on that node's disk, but the network cannot reach it:\n  " + String.join("\n  ", all);
+                : "\nThis data stays on that node's disk, but the network cannot reach it:\n  "
+                        + String.join("\n  ", all);
     }
 
     /// @return how many members would have no operator without this node

@@ -22,7 +22,8 @@ final class MembershipTables {
 
     /// In the order in which they joined.
     static Table members(List<MemberStatus> all) {
-        Table table = Table.of("name", "peer", "access", "roles", "labels", "issued", "state", "former keys", "expires");
+        Table table =
+                Table.of("name", "peer", "access", "roles", "labels", "issued", "state", "former keys", "expires");
         all.stream().sorted(Comparator.comparing(one -> one.member().issued())).forEach(one -> {
             Member m = one.member();
             table.row(
@@ -40,12 +41,16 @@ final class MembershipTables {
     }
 
     static List<String> labels(Member member) {
-        return member.labels().entrySet().stream().map(Object::toString).sorted().toList();
+        return member.labels().entrySet().stream()
+                .map(Object::toString)
+                .sorted()
+                .toList();
     }
 
     static Object audit(NetworkIdentity identity, Arguments a) throws IdentityException {
         if (!a.has("--check")) {
-            return page(identity.audit(), a.number("--lines", Integer.MAX_VALUE), a.number("--before", Integer.MAX_VALUE));
+            return page(
+                    identity.audit(), a.number("--lines", Integer.MAX_VALUE), a.number("--before", Integer.MAX_VALUE));
         }
         if (a.has("--lines") || a.has("--before")) {
             throw new UsageException("--check compares the whole log; it takes neither --lines nor --before.");

@@ -74,7 +74,8 @@ final class NetworkArguments {
 
     /// Names for who types one: of members, where a command takes them.
     static List<String> names(NetworkIdentity identity, String kind) {
-        Stream<Member> members = identity.memberStatuses().stream().map(MemberStatus::member).filter(member -> !member.revoked());
+        Stream<Member> members =
+                identity.memberStatuses().stream().map(MemberStatus::member).filter(member -> !member.revoked());
         return switch (kind) {
             case "NAME", "NODE", "MEMBER" -> members.map(Member::name).toList();
             case "PEER" -> members.map(member -> member.peer().toString()).toList();

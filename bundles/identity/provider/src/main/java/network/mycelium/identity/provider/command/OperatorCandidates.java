@@ -29,7 +29,8 @@ final class OperatorCandidates {
                 .map(Member::name)
                 .filter(name -> !appointed.contains(name))
                 .map(name -> new Problem(
-                        "%s was invited with full access, and has standard access until the charter names it".formatted(name),
+                        "%s was invited with full access, and has standard access until the charter names it"
+                                .formatted(name),
                         "run `network charter add %s`, or `network revoke %s`".formatted(name, name)))
                 .toList();
     }

@@ -53,7 +53,9 @@ public final class QuotaCommands implements CommandGroup {
                                         .flags("--force")))
                 .allow(Access.READ_ONLY, "quota")
                 .usesKey("compact")
-                .answers("[signer, kinds, objects:integer, max objects:integer, bytes:integer, max bytes:integer]", "quota")
+                .answers(
+                        "[signer, kinds, objects:integer, max objects:integer, bytes:integer, max bytes:integer]",
+                        "quota")
                 .answers("[kind, removed:integer, state]", "compact");
     }
 
@@ -67,8 +69,8 @@ public final class QuotaCommands implements CommandGroup {
         Table table = Table.of("signer", "kinds", "objects", "max objects", "bytes", "max bytes");
         there.usage().stream()
                 .sorted(Comparator.comparing(this::signer).thenComparing(Usage::kinds))
-                .forEach(one ->
-                        table.row(signer(one), one.kinds(), one.objects(), one.maxObjects(), one.bytes(), one.maxBytes()));
+                .forEach(one -> table.row(
+                        signer(one), one.kinds(), one.objects(), one.maxObjects(), one.bytes(), one.maxBytes()));
         return table;
     }
 
@@ -90,8 +92,8 @@ public final class QuotaCommands implements CommandGroup {
                     "Not all kinds are compacted: %s. Start their nodes (`network charter`).".formatted(blocked));
         }
         Table table = Table.of("kind", "removed", "state");
-        results.forEach(result ->
-                table.row(result.kind(), result.removed(), result.needed() == 1 ? "compacted" : "proposed"));
+        results.forEach(
+                result -> table.row(result.kind(), result.removed(), result.needed() == 1 ? "compacted" : "proposed"));
         return table;
     }
 }

@@ -27,8 +27,10 @@ public final class StatementAuthorityCheck implements HealthCheck {
     public Finding look() {
         return new Finding(
                 "refused",
-                List.of(new Problem(
-                        "the StatementAuthority %s is not called: only the charter decides who may sign".formatted(authority),
-                        "name validators with `network charter rule KIND quorum --validators NAME,...`, and implement QuorumEngine")));
+                List.of(
+                        new Problem(
+                                "the StatementAuthority %s is not called: only the charter decides who may sign"
+                                        .formatted(authority),
+                                "name validators with `network charter rule KIND quorum --validators NAME,...`, and implement QuorumEngine")));
     }
 }

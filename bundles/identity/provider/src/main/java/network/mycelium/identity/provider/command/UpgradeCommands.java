@@ -77,7 +77,8 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
         }
         String file = a.option("--recovery-file", "");
         if (file.isEmpty()) {
-            throw new UsageException("The charter needs a file for its recovery codes: network upgrade --recovery-file FILE");
+            throw new UsageException(
+                    "The charter needs a file for its recovery codes: network upgrade --recovery-file FILE");
         }
         if (!a.has("--yes") && !(plan.leftOut().isEmpty() && plan.unreached().isEmpty())) {
             throw new IdentityException(Kind.STATE, losses(plan));
@@ -115,7 +116,8 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
         values.put("network", plan.store().genesis().content().name());
         values.put("operators", holding.operators().stream().map(Operator::name).toList());
         values.put("signatures needed", holding.charter().needed("directive"));
-        values.put("members", members.stream().filter(member -> !member.revoked()).count());
+        values.put(
+                "members", members.stream().filter(member -> !member.revoked()).count());
         values.put("revoked", members.stream().filter(Member::revoked).count());
         values.put("directives", holding.all("directive").size());
         values.put("left out", plan.leftOut());

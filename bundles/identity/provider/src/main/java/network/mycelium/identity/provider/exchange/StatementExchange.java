@@ -133,12 +133,11 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private void compare(Connection connection) {
         try (Stream stream = connection.open(PROTOCOL)) {
             stream.timeout(PATIENCE);
-            boolean synced =
-                    switch (common(stream, true)) {
-                        case NOTHING -> false;
-                        case CHARTERS -> exchange(stream);
-                        case ALL_DOCUMENTS -> true;
-                    };
+            boolean synced = switch (common(stream, true)) {
+                case NOTHING -> false;
+                case CHARTERS -> exchange(stream);
+                case ALL_DOCUMENTS -> true;
+            };
             if (synced) {
                 compared.run();
             }
@@ -193,12 +192,11 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private void answer(Stream stream) throws IOException {
         stream.timeout(PATIENCE);
         try {
-            boolean synced =
-                    switch (common(stream, false)) {
-                        case NOTHING -> false;
-                        case CHARTERS -> answerExchange(stream);
-                        case ALL_DOCUMENTS -> true;
-                    };
+            boolean synced = switch (common(stream, false)) {
+                case NOTHING -> false;
+                case CHARTERS -> answerExchange(stream);
+                case ALL_DOCUMENTS -> true;
+            };
             if (synced) {
                 compared.run();
             }

@@ -64,12 +64,8 @@ public final class MembershipMetrics implements MetricSource {
 
     private static Stream<Sample> states(List<MemberStatus> members) {
         return Stream.of(State.values())
-                .map(state -> new Sample(
-                        "",
-                        Map.of("state", state.text()),
-                        (double) members.stream()
-                                .filter(one -> one.state() == state)
-                                .count()));
+                .map(state -> new Sample("", Map.of("state", state.text()), (double)
+                        members.stream().filter(one -> one.state() == state).count()));
     }
 
     private static Stream<Sample> certificates(List<MemberStatus> members) {
@@ -79,16 +75,16 @@ public final class MembershipMetrics implements MetricSource {
                 .filter(member -> member.expires().isBefore(Statement.NEVER))
                 .sorted(Comparator.comparing(Member::expires))
                 .limit(MAX_CERTIFICATES)
-                .map(member -> new Sample(
-                        "", Map.of("member", member.name()), (double) member.expires().getEpochSecond()));
+                .map(member -> new Sample("", Map.of("member", member.name()), (double)
+                        member.expires().getEpochSecond()));
     }
 
     private static Stream<Sample> of(List<Usage> usage, ToLongFunction<Usage> value) {
         return usage.stream()
                 .map(one -> new Sample(
                         "",
-                        new TreeMap<>(Map.of(
-                                "signer", one.operator().map(Key::peer).orElse("shared"), "kinds", one.kinds())),
+                        new TreeMap<>(
+                                Map.of("signer", one.operator().map(Key::peer).orElse("shared"), "kinds", one.kinds())),
                         (double) value.applyAsLong(one)));
     }
 }

@@ -86,7 +86,9 @@ public final class Certificates {
         if (objection.isPresent()) {
             throw new IdentityException(Kind.DENIED, objection.get());
         }
-        List<network.mycelium.identity.Member> all = documents.view(MemberView::statuses).stream().map(MemberStatus::member).toList();
+        List<network.mycelium.identity.Member> all = documents.view(MemberView::statuses).stream()
+                .map(MemberStatus::member)
+                .toList();
         if (MemberNames.isTaken(name, peer, all)) {
             throw new IdentityException(
                     Kind.DENIED, "The name %s is another member's; join with another --name".formatted(name));
@@ -205,7 +207,8 @@ public final class Certificates {
         if (!next.equals(present.name())) {
             checkName(next, peer);
         }
-        return Optional.of(terms.certificate(present.generation(), present.firstKey().orElseThrow(), next))
+        return Optional.of(terms.certificate(
+                        present.generation(), present.firstKey().orElseThrow(), next))
                 .filter(certificate -> !certificate.equals(present));
     }
 

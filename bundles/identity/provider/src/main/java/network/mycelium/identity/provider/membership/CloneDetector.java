@@ -114,7 +114,11 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
             try {
                 compare(ofPeer.get(i - 1), ofPeer.get(i));
             } catch (IOException | IllegalArgumentException e) {
-                LOG.log(Level.DEBUG, "no instance id from {0}: {1}", ofPeer.get(i).peer(), e.getMessage());
+                LOG.log(
+                        Level.DEBUG,
+                        "no instance id from {0}: {1}",
+                        ofPeer.get(i).peer(),
+                        e.getMessage());
             }
         }
     }

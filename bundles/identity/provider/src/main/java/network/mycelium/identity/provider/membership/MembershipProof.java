@@ -236,7 +236,8 @@ public final class MembershipProof implements Admission, ProtocolHandler {
 
     /// Sends a refused dialler the signed documents that are in effect about it.
     private void explain(Stream stream, Proof told) {
-        List<byte[]> items = documents.verdictOn(claimedId(told).orElse(stream.peer().toString()));
+        List<byte[]> items =
+                documents.verdictOn(claimedId(told).orElse(stream.peer().toString()));
         try {
             Delimited.write(stream, new Proof(new byte[0], items, true).toBytes());
             // The dialler closes the stream when it has read that; closing it here first could discard it.
@@ -249,7 +250,8 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     /// A proof begins with the sender's certificate, whose key is its first peer id.
     private static Optional<String> claimedId(Proof told) {
         try {
-            return !told.items().isEmpty() && Item.parse(told.items().getFirst()) instanceof Item.OfStatement(Signed signed)
+            return !told.items().isEmpty()
+                            && Item.parse(told.items().getFirst()) instanceof Item.OfStatement(Signed signed)
                     ? Optional.of(Statement.parse(signed.document()).register().key())
                     : Optional.empty();
         } catch (MalformedDocument e) {
@@ -267,7 +269,10 @@ public final class MembershipProof implements Admission, ProtocolHandler {
                 "%s refused this node: %s"
                         .formatted(
                                 stream.peer(),
-                                documents.rejection().map(Rejection::reason).orElse("it takes this node for no member")));
+                                documents
+                                        .rejection()
+                                        .map(Rejection::reason)
+                                        .orElse("it takes this node for no member")));
     }
 
     private static Libp2pException refused(Stream stream, String why) {

@@ -72,7 +72,8 @@ public final class Tickets {
         if (left.size() >= MAX_TICKETS) {
             throw new IdentityException(
                     Kind.STATE,
-                    "There are %d unused tickets. Wait until some expire, or stop the node and delete %s.".formatted(MAX_TICKETS, file));
+                    "There are %d unused tickets. Wait until some expire, or stop the node and delete %s."
+                            .formatted(MAX_TICKETS, file));
         }
         Instant expires = now.plus(life);
         byte[] random = new byte[16];

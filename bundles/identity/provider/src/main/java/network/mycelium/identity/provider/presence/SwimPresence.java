@@ -65,7 +65,9 @@ public final class SwimPresence implements Presence, AutoCloseable {
         Map<Long, PeerId> places = roster.places();
         for (Alive word : driver.ask((swim, now) -> List.copyOf(swim.members()))) {
             PeerId peer = places.get(word.place());
-            if (peer != null && !peer.equals(host.id()) && departures.note(word, tellings.of(word).left())) {
+            if (peer != null
+                    && !peer.equals(host.id())
+                    && departures.note(word, tellings.of(word).left())) {
                 Thread.ofVirtual().name("left " + peer).start(() -> host.disconnect(peer));
             }
         }
@@ -105,8 +107,9 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     private byte[] telling() {
         return (leaving
- ? new Telling(List.of(), new byte[0], true, true)
- : new Telling(host.addresses(), report, false, true)).toBytes();
+                        ? new Telling(List.of(), new byte[0], true, true)
+                        : new Telling(host.addresses(), report, false, true))
+                .toBytes();
     }
 
     private void tell() {
@@ -123,7 +126,9 @@ public final class SwimPresence implements Presence, AutoCloseable {
     /// Somebody joined, left, or has another key now.
     public void membersChanged() {
         driver.membersChanged();
-        departures.words().stream().filter(word -> roster.isMember(word.place())).forEach(driver::restore);
+        departures.words().stream()
+                .filter(word -> roster.isMember(word.place()))
+                .forEach(driver::restore);
         tellings.retain(roster.places().keySet());
     }
 

@@ -643,7 +643,7 @@ public final class NetworkStatements implements Statements {
         List<network.mycelium.identity.Statement> all = new ArrayList<>(documents.read(
                 holding -> holding.all().stream().map(MemberView::statement).toList()));
         all.addAll(fallen());
-        all.removeIf(statement -> 
+        all.removeIf(statement ->
                 !statement.signers().contains(signer) || statement.kind().equals(Compaction.KIND));
         return all;
     }

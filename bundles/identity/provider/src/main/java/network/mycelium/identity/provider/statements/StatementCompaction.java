@@ -169,7 +169,8 @@ public final class StatementCompaction {
         List<Key> signers = charter.rule(kind).quorum()
                 ? charter.validators()
                 : charter.operators().stream().map(Operator::key).toList();
-        return (int) peers.alive().stream().map(Key::of).filter(signers::contains).count();
+        return (int)
+                peers.alive().stream().map(Key::of).filter(signers::contains).count();
     }
 
     private void sign(Document<Statement> document) throws IdentityException {

@@ -76,21 +76,28 @@ final class FirstCharter {
         byte[] nonce = new byte[NONCE];
         new SecureRandom().nextBytes(nonce);
         int signatures = Math.min(book.genesis().threshold(), operators.size());
-        var first = Document.charter(NewNetwork.charter(operators, recovery, signatures, now).toBytes());
+        var first = Document.charter(
+                NewNetwork.charter(operators, recovery, signatures, now).toBytes());
         this.genesis = Document.genesis(new Genesis(printable(book.genesis().name()), now, first, nonce).toBytes());
         book.members().forEach(this::addMember);
         book.holding().forEach(this::addStatement);
         book.proposals().stream()
                 .filter(proposal -> proposal.expires() > now)
                 .forEach(proposal -> leftOut.add(proposal.register() + ": a proposal that lacks signatures"));
-        add(RequestedThreshold.REGISTER, 1, now, 0, RequestedThreshold.body(book.genesis().threshold()));
+        add(
+                RequestedThreshold.REGISTER,
+                1,
+                now,
+                0,
+                RequestedThreshold.body(book.genesis().threshold()));
     }
 
     private List<Operator> operators() {
         List<Operator> operators = new ArrayList<>();
         operators.add(new Operator(name(book.founder()), signer.key(), 0));
         for (PeerId peer : book.members()) {
-            boolean isOperator = book.certificate(peer).orElseThrow().certificate().access() == Access.FULL;
+            boolean isOperator =
+                    book.certificate(peer).orElseThrow().certificate().access() == Access.FULL;
             if (!isOperator || book.isRevoked(peer) || peer.equals(book.founder())) {
                 continue;
             }
@@ -114,7 +121,9 @@ final class FirstCharter {
     /// Format 1 allowed any text as a name, and the same one twice.
     private String name(PeerId peer) {
         String name = book.certificate(peer)
-                .map(statement -> printable(statement.certificate().name()).replace('~', '-').strip())
+                .map(statement -> printable(statement.certificate().name())
+                        .replace('~', '-')
+                        .strip())
                 .orElse("");
         return MemberNames.objection(name).isEmpty() ? name : fallbackName(peer);
     }
@@ -145,7 +154,8 @@ final class FirstCharter {
             leftOut.add("member %s: its key is not Ed25519".formatted(name(peer)));
             return;
         }
-        List<String> roles = terms.roles().stream().map(FirstCharter::printable).collect(Collectors.toCollection(ArrayList::new));
+        List<String> roles =
+                terms.roles().stream().map(FirstCharter::printable).collect(Collectors.toCollection(ArrayList::new));
         Map<String, String> named = new TreeMap<>();
         terms.labels().forEach((name, value) -> named.put(name.isEmpty() ? "_" : printable(name), printable(value)));
         List<Label> labels = new ArrayList<>();
@@ -160,10 +170,17 @@ final class FirstCharter {
                         labels)
                 .toBytes();
         while (body.get().length > Statement.MAX_MEMBER_BODY) {
-            String what = labels.isEmpty() ? "role " + roles.removeLast() : "label " + labels.removeLast().name();
+            String what = labels.isEmpty()
+                    ? "role " + roles.removeLast()
+                    : "label " + labels.removeLast().name();
             leftOut.add("%s of %s: a certificate has 2 KiB at most".formatted(what, name(peer)));
         }
-        add(Register.member(id.toString()), 1, old.issued(), revoked ? 0 : now + Certificates.LIFE.toMillis(), body.get());
+        add(
+                Register.member(id.toString()),
+                1,
+                old.issued(),
+                revoked ? 0 : now + Certificates.LIFE.toMillis(),
+                body.get());
     }
 
     private void addStatement(Format1Statement old) {

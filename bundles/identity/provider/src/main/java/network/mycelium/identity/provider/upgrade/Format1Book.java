@@ -92,7 +92,9 @@ final class Format1Book {
         PeerId next = rotation.nextKey();
         boolean taken =
                 certificate(next).isPresent() || isFounder(next) || after.containsKey(next) || before.containsKey(next);
-        return certificate(rotation.subject()).filter(c -> !c.certificate().revoked()).isPresent()
+        return certificate(rotation.subject())
+                        .filter(c -> !c.certificate().revoked())
+                        .isPresent()
                 && (!taken || rotation.subject().equals(before.get(next)));
     }
 

@@ -89,13 +89,18 @@ final class Format1Files {
                 AtomicFiles.delete(folder.resolve(name));
             }
         }
-        convertAudit(now, "from network %s of format 1 to %s".formatted(book.genesis().id(), Hash.sha256(next.genesis())));
+        convertAudit(
+                now,
+                "from network %s of format 1 to %s".formatted(book.genesis().id(), Hash.sha256(next.genesis())));
         var signer = new SignerFile(folder.resolve("signer"));
         signer.set(signer.memory()
-                .ended(book.endedKeys().stream().flatMap(key -> FirstCharter.key(key).stream()).toList()));
+                .ended(book.endedKeys().stream()
+                        .flatMap(key -> FirstCharter.key(key).stream())
+                        .toList()));
         NetworkDocuments.keep(folder, next.items(), Optional.empty(), now.toEpochMilli());
         AtomicFiles.writePrivate(
-                folder.resolve(Succession.FILE), next.with(next.succession(), new byte[0], List.of()).toBytes());
+                folder.resolve(Succession.FILE),
+                next.with(next.succession(), new byte[0], List.of()).toBytes());
         AtomicFiles.writePrivate(folder.resolve(GENESIS), next.genesis());
         LOG.log(
                 Level.INFO,
@@ -114,7 +119,8 @@ final class Format1Files {
             }
         }
         var log = new AuditLog(folder.resolve(AUDIT));
-        List<String> lines = new String(original(AUDIT), StandardCharsets.UTF_8).lines().toList();
+        List<String> lines =
+                new String(original(AUDIT), StandardCharsets.UTF_8).lines().toList();
         String hash = "0".repeat(64);
         int copied = 0;
         for (String line : lines) {
@@ -127,7 +133,8 @@ final class Format1Files {
             hash = parts[4];
             copied++;
         }
-        String rest = copied == lines.size() ? "" : "; %s%s is damaged from line %d on".formatted(AUDIT, KEPT, copied + 1);
+        String rest =
+                copied == lines.size() ? "" : "; %s%s is damaged from line %d on".formatted(AUDIT, KEPT, copied + 1);
         log.append(now, "upgrade", upgrade + rest);
     }
 

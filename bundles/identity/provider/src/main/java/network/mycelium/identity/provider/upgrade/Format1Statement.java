@@ -78,9 +78,17 @@ record Format1Statement(
                 default -> {}
             }
         }
-        Fields.require(!texts[2].isEmpty() && !texts[3].isEmpty() && numbers[4] >= 0, "kind, key or sequence is missing");
+        Fields.require(
+                !texts[2].isEmpty() && !texts[3].isEmpty() && numbers[4] >= 0, "kind, key or sequence is missing");
         return new Format1Statement(
-                texts[1], new Register(texts[2], texts[3]), numbers[4], numbers[5], numbers[6], body, payload, envelopes);
+                texts[1],
+                new Register(texts[2], texts[3]),
+                numbers[4],
+                numbers[5],
+                numbers[6],
+                body,
+                payload,
+                envelopes);
     }
 
     private void checkBody() {

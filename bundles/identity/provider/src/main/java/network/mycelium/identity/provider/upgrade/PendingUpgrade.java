@@ -59,8 +59,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     /// @param codes its recovery codes
     /// @param leftOut what it lacks of the old one
     /// @param unreached members that could not be asked what they know
-    public record Plan(
-            DocumentStore store, List<String> codes, List<String> leftOut, List<String> unreached) {}
+    public record Plan(DocumentStore store, List<String> codes, List<String> leftOut, List<String> unreached) {}
 
     private final Host host;
     private final Envelopes envelopes;
@@ -108,7 +107,11 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
         handlers.add(host.handle(UpgradeMessage.PROTOCOL, inbound.finishing(this::answer)));
         // A member that has upgraded dials with this protocol, and waits for a greeting meanwhile.
         handlers.add(host.handle(MembershipProof.PROTOCOL, inbound.finishing(stream -> ask(stream.connection()))));
-        LOG.log(Level.WARNING, "the network {0} is of format 1: {1}", book.genesis().name(), remedy());
+        LOG.log(
+                Level.WARNING,
+                "the network {0} is of format 1: {1}",
+                book.genesis().name(),
+                remedy());
         thread.start();
     }
 
@@ -152,7 +155,8 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     private void answer(Stream stream) throws IOException {
         UpgradeMessage.serve(stream, request -> {
             learn(request, false);
-            return UpgradeMessage.of(read(known -> known.founder().equals(stream.peer()) ? known.holding() : List.of()));
+            return UpgradeMessage.of(
+                    read(known -> known.founder().equals(stream.peer()) ? known.holding() : List.of()));
         });
     }
 
@@ -163,7 +167,8 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
             return;
         }
         try {
-            UpgradeMessage response = UpgradeMessage.of(isMember && isFounder() ? read(Format1Book::founderCredentials) : List.of())
+            UpgradeMessage response = UpgradeMessage.of(
+                            isMember && isFounder() ? read(Format1Book::founderCredentials) : List.of())
                     .send(connection);
             take(response, peer, isMember);
         } finally {
@@ -202,7 +207,8 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     }
 
     private String name(PeerId peer) {
-        return read(known -> known.certificate(peer).map(c -> c.certificate().name()).orElse(peer.toString()));
+        return read(known ->
+                known.certificate(peer).map(c -> c.certificate().name()).orElse(peer.toString()));
     }
 
     private List<Multiaddr> addresses(PeerId peer) {
@@ -224,7 +230,8 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     }
 
     private void dialAll(List<PeerId> peers) {
-        try (var dials = Executors.newFixedThreadPool(ASKED_AT_ONCE, Thread.ofVirtual().factory())) {
+        try (var dials =
+                Executors.newFixedThreadPool(ASKED_AT_ONCE, Thread.ofVirtual().factory())) {
             peers.forEach(peer -> dials.execute(() -> dial(peer, addresses(peer))));
         }
     }

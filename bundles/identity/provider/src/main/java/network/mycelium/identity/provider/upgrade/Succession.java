@@ -46,11 +46,15 @@ public final class Succession implements ProtocolHandler {
 
     static UpgradeMessage sign(Format1Book book, DocumentStore store, Envelopes founder) {
         byte[] envelope = founder.seal(DOMAIN, new byte[0], payload(book, store.genesis()));
-        return UpgradeMessage.of(book.founderCredentials()).with(envelope, store.genesis().bytes(), store.everything());
+        return UpgradeMessage.of(book.founderCredentials())
+                .with(envelope, store.genesis().bytes(), store.everything());
     }
 
     private static byte[] payload(Format1Book book, Document<Genesis> next) {
-        return new ProtoWriter().bytes(1, book.genesis().id().bytes()).bytes(2, next.hash().bytes()).toBytes();
+        return new ProtoWriter()
+                .bytes(1, book.genesis().id().bytes())
+                .bytes(2, next.hash().bytes())
+                .toBytes();
     }
 
     /// Checks that a network descends from the old one and has this node for a member.
@@ -73,7 +77,8 @@ public final class Succession implements ProtocolHandler {
         }
         if (!opened.signer().equals(founder)) {
             throw new IdentityException(
-                    Kind.INVALID, "its succession is signed by %s, but the founder is %s".formatted(opened.signer(), founder));
+                    Kind.INVALID,
+                    "its succession is signed by %s, but the founder is %s".formatted(opened.signer(), founder));
         }
         var store = new DocumentStore(genesis, new NodeSigner(self).check());
         PatientIntake.take(store, response.items(), founder.toString(), clock);
@@ -96,7 +101,8 @@ public final class Succession implements ProtocolHandler {
 
     private UpgradeMessage response(PeerId peer) throws IOException {
         if (!documents.read(holding -> isKnown(holding, peer))) {
-            return UpgradeMessage.refusal("the upgraded network does not have this key for a member, or has revoked it");
+            return UpgradeMessage.refusal(
+                    "the upgraded network does not have this key for a member, or has revoked it");
         }
         try {
             UpgradeMessage kept = UpgradeMessage.parse(Files.readAllBytes(file));

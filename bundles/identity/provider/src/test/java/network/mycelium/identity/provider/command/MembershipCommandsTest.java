@@ -28,7 +28,8 @@ class MembershipCommandsTest {
     void begin() {
         var identity = Fakes.of(
                 NetworkIdentity.class, Map.of("members", a -> members, "leave", Fakes.doing(nothing -> left++)));
-        shell = new TestCommands(new MembershipCommands(identity, Fakes.of(Host.class, Map.of("id", a -> SELF, "connections", a -> List.of()))));
+        shell = new TestCommands(new MembershipCommands(
+                identity, Fakes.of(Host.class, Map.of("id", a -> SELF, "connections", a -> List.of()))));
         member(1, Access.FULL, false);
     }
 

@@ -47,7 +47,12 @@ class MembershipMessagesTest {
         var messages = new RandomMessages(random);
         Comparisons.check(MEMBERSHIP.message("Hello"), messages, random, Hello::parse, Hello::toBytes);
         Comparisons.check(MEMBERSHIP.message("Proof"), messages, random, Proof::parse, Proof::toBytes);
-        Comparisons.check(MEMBERSHIP.message("InstanceRequest"), messages, random, CloneDetector.Request::parse, CloneDetector.Request::toBytes);
+        Comparisons.check(
+                MEMBERSHIP.message("InstanceRequest"),
+                messages,
+                random,
+                CloneDetector.Request::parse,
+                CloneDetector.Request::toBytes);
         Comparisons.check(JOIN.message("JoinRequest"), messages, random, JoinRequest::parse, JoinRequest::toBytes);
         // A refusal says nothing else.
         messages.where("JoinAnswer.refused", r -> "");
@@ -111,7 +116,8 @@ class MembershipMessagesTest {
         all.put("content", content.toBytes());
         all.put(
                 "proof",
-                new Proof(ALICE.seal("mycelium-membership", new byte[0], content.toBytes()), List.of(), false).toBytes());
+                new Proof(ALICE.seal("mycelium-membership", new byte[0], content.toBytes()), List.of(), false)
+                        .toBytes());
         VectorPage.check("membership.md", all);
     }
 

@@ -53,7 +53,8 @@ class SuccessionTest {
 
     private UpgradeMessage signedBy(String node) throws Exception {
         Format1Book book = book(node);
-        return Succession.sign(book, new FirstCharter(book, new NodeSigner(key("founder")), clock.millis()).sign(), key(node));
+        return Succession.sign(
+                book, new FirstCharter(book, new NodeSigner(key("founder")), clock.millis()).sign(), key(node));
     }
 
     private void verify(UpgradeMessage message, String node) throws Exception {
@@ -86,7 +87,8 @@ class SuccessionTest {
 
     private Format1Statement statement(Format1Book book, String signer, String kind, String key, byte[] body)
             throws IOException {
-        Format1Statement latest = book.find(Register.member(key("dead").self().toString())).orElseThrow();
+        Format1Statement latest =
+                book.find(Register.member(key("dead").self().toString())).orElseThrow();
         byte[] payload = new ProtoWriter()
                 .text(1, book.genesis().id().toString())
                 .text(2, kind)
@@ -96,8 +98,11 @@ class SuccessionTest {
                 .varint(6, Long.MAX_VALUE)
                 .bytes(7, body)
                 .toBytes();
-        byte[] envelope = key(signer).seal("mycelium-statement", new byte[0], Hash.sha256(payload).bytes());
-        return Format1Statement.parse(key(signer), new ProtoWriter().bytes(1, payload).bytes(2, envelope).toBytes());
+        byte[] envelope = key(signer)
+                .seal("mycelium-statement", new byte[0], Hash.sha256(payload).bytes());
+        return Format1Statement.parse(
+                key(signer),
+                new ProtoWriter().bytes(1, payload).bytes(2, envelope).toBytes());
     }
 
     @Test

@@ -11,6 +11,11 @@ class LogLevelTest {
         assertThat(Stream.of("SEVERE", "warning", "CONFIG", "fine", "FINER", "FINEST")
                         .map(name -> LogLevel.parse("--level", name)))
                 .containsExactly(
-                        LogLevel.ERROR, LogLevel.WARNING, LogLevel.DEBUG, LogLevel.DEBUG, LogLevel.TRACE, LogLevel.TRACE);
+                        LogLevel.ERROR,
+                        LogLevel.WARNING,
+                        LogLevel.DEBUG,
+                        LogLevel.DEBUG,
+                        LogLevel.TRACE,
+                        LogLevel.TRACE);
     }
 }
