@@ -25,11 +25,12 @@ class ConfinementTest {
         var lab = new Lab(folder);
         try (var runtime = lab.runtime()) {
             String said = Lab.said(runtime, lab.spec("few", """
+                            exec 2>&1
                             grep -E 'NoNewPrivs|^Seccomp:|CapEff|CapBnd' /proc/self/status
                             unshare -U true || echo no namespaces
                             mount -t tmpfs none /tmp || echo no mounts
                             echo 1 >/proc/sys/kernel/panic || echo no settings
-                            head -c1 /proc/kcore | wc -c
+                            head -c1 /proc/kcore 2>/dev/null | wc -c
                             ls /sys/firmware | wc -l
                             id""").user("web").build());
             assertTrue(said.contains("NoNewPrivs:\t1"), said);

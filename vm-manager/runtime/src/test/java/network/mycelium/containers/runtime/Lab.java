@@ -71,7 +71,7 @@ public final class Lab {
         }
     }
 
-    /// What a container's program says, once it has ended.
+    /// What a container's program says, once it has ended. Standard output and error interleave in any order.
     static String said(Runtime runtime, ContainerSpec spec) throws Exception {
         Container container = runtime.start(spec);
         container.await();
