@@ -16,7 +16,6 @@ final class Rules {
                     (file, line) -> line.length() > COLUMNS,
                     "over %d columns; wrap it".formatted(COLUMNS)),
             new LongFiles(400),
-            new LongSentences(32),
             new UnusedFiles(),
             new MissingTests(),
             new MissingClasses(),

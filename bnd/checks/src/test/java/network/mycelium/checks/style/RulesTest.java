@@ -82,22 +82,6 @@ class RulesTest {
     }
 
     @Test
-    void a_sentence_ends_where_a_reader_may_breathe() {
-        String half = "word ".repeat(20).strip();
-        assertThat(broken("long-sentence", file("a.md", half, half)))
-                .extracting(Problem::line)
-                .containsExactly(1);
-        assertThat(broken("long-sentence", file("a.md", half + ".", half))).isEmpty();
-        assertThat(broken("long-sentence", file("a.md", "- " + half, "- " + half)))
-                .isEmpty();
-        assertThat(broken("long-sentence", file("a.md", half, "", half))).isEmpty();
-        assertThat(broken("long-sentence", file("a.md", "```", half, half, "```")))
-                .isEmpty();
-        assertThat(broken("long-sentence", file("a.md", half + " `" + half + "`")))
-                .isEmpty();
-    }
-
-    @Test
     void a_file_that_nobody_names_is_of_no_use() {
         SourceFile unused = file(MAIN, "class A {}");
         assertThat(broken("unused-file", unused, file(TEST, "class ATest {}"))).hasSize(1);
