@@ -43,7 +43,7 @@ final class Downloads implements AutoCloseable {
 
     private final BlockStore store;
     private final Partners partners;
-    private final Outlets outlets;
+    private final Outlets peerSenders;
     private final Finder finder;
     private final Runnable wake;
 
@@ -57,7 +57,7 @@ final class Downloads implements AutoCloseable {
     Downloads(Host host, ContentRouting routing, BlockStore store, Partners partners, Runnable wake) {
         this.store = store;
         this.partners = partners;
-        this.outlets = new Outlets(host);
+        this.peerSenders = new Outlets(host);
         this.finder = new Finder(host, routing, this::connected);
         this.wake = wake;
     }
@@ -209,7 +209,7 @@ final class Downloads implements AutoCloseable {
         synchronized (this) {
             manager.disconnected(peer, System.nanoTime());
         }
-        outlets.drop(peer);
+        peerSenders.drop(peer);
         tellPeers();
     }
 
@@ -258,7 +258,7 @@ final class Downloads implements AutoCloseable {
                 }
             }
             try {
-                outlets.of(peer).write(Message.wants(news), bytes -> {});
+                peerSenders.of(peer).write(Message.wants(news), bytes -> {});
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "{0} cannot be asked for blocks: {1}", peer, e.getMessage());
                 synchronized (this) {
@@ -271,7 +271,7 @@ final class Downloads implements AutoCloseable {
     }
 
     void closeIdle() {
-        outlets.closeIdle();
+        peerSenders.closeIdle();
     }
 
     @Override
@@ -281,6 +281,6 @@ final class Downloads implements AutoCloseable {
             coming.values().forEach(each -> each.data.completeExceptionally(new IOException("the exchange has ended")));
         }
         finder.close();
-        outlets.close();
+        peerSenders.close();
     }
 }

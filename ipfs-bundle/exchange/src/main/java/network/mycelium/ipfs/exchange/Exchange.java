@@ -68,7 +68,7 @@ public final class Exchange implements AutoCloseable {
     public Exchange start() {
         running = true;
         var inbox = new Inbox(downloads, uploads);
-        for (String protocol : Outlet.PROTOCOLS) {
+        for (String protocol : PeerSender.PROTOCOLS) {
             registrations.push(host.handle(protocol, stream -> {
                 if (!senders.test(stream.peer())) {
                     throw new IOException("%s has no access to the exchange of blocks".formatted(stream.peer()));
@@ -107,7 +107,7 @@ public final class Exchange implements AutoCloseable {
     }
 
     private void meet(PeerInfo peer) {
-        if (Outlet.speaks(peer) && host.connection(peer.id()).isPresent()) {
+        if (PeerSender.speaks(peer) && host.connection(peer.id()).isPresent()) {
             downloads.connected(peer.id());
         }
     }

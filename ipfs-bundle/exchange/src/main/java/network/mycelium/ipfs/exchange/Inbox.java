@@ -32,7 +32,7 @@ final class Inbox implements ProtocolHandler {
 
     private final Downloads downloads;
     private final Uploads uploads;
-    private final Room room = new Room(12 << 20, 4 << 20);
+    private final BufferBudget room = new BufferBudget(12 << 20, 4 << 20);
     private final Map<PeerId, Visitor> visitors = new ConcurrentHashMap<>();
 
     /// A peer that has streams open. What it asks for and what it sends unasked costs time; who uses up more than there

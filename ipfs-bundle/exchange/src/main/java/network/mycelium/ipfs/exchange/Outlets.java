@@ -5,32 +5,32 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 
-/// One [Outlet] for each peer. Safe from any thread.
+/// One [PeerSender] for each peer. Safe from any thread.
 final class Outlets {
     private final Host host;
-    private final Map<PeerId, Outlet> all = new ConcurrentHashMap<>();
+    private final Map<PeerId, PeerSender> all = new ConcurrentHashMap<>();
 
     Outlets(Host host) {
         this.host = host;
     }
 
-    Outlet of(PeerId peer) {
-        return all.computeIfAbsent(peer, id -> new Outlet(host, id));
+    PeerSender of(PeerId peer) {
+        return all.computeIfAbsent(peer, id -> new PeerSender(host, id));
     }
 
     void drop(PeerId peer) {
-        Outlet outlet = all.remove(peer);
-        if (outlet != null) {
-            outlet.drop();
+        PeerSender peerSender = all.remove(peer);
+        if (peerSender != null) {
+            peerSender.drop();
         }
     }
 
     void closeIdle() {
-        all.values().removeIf(Outlet::closeIfIdle);
+        all.values().removeIf(PeerSender::closeIfIdle);
     }
 
     void close() {
-        all.values().forEach(Outlet::drop);
+        all.values().forEach(PeerSender::drop);
         all.clear();
     }
 }

@@ -30,11 +30,11 @@ final class Uploads implements AutoCloseable {
 
     private final BlockStore store;
     private final Partners partners;
-    private final Outlets outlets;
+    private final Outlets peerSenders;
     private final Consumer<Cid> reads;
     private final Predicate<PeerId> readers;
     private final Runnable wake;
-    private final Room room = new Room(12 << 20, 4 << 20);
+    private final BufferBudget room = new BufferBudget(12 << 20, 4 << 20);
     /// Guarded by this.
     private final DecisionEngine engine = new DecisionEngine();
 
@@ -53,7 +53,7 @@ final class Uploads implements AutoCloseable {
         this.readers = readers;
         this.store = store;
         this.partners = partners;
-        this.outlets = new Outlets(host);
+        this.peerSenders = new Outlets(host);
         this.reads = reads;
         this.wake = wake;
     }
@@ -101,9 +101,11 @@ final class Uploads implements AutoCloseable {
                     return;
                 }
                 Answer answer = next.get();
-                Outlet outlet = outlets.of(answer.peer());
-                Room.Place place = room.take(answer.peer(), answer.bytes(), outlet::drop);
-                Thread.ofVirtual().name("bitswap to " + answer.peer().brief()).start(() -> send(answer, outlet, place));
+                PeerSender peerSender = peerSenders.of(answer.peer());
+                BufferBudget.Place place = room.take(answer.peer(), answer.bytes(), peerSender::drop);
+                Thread.ofVirtual()
+                        .name("bitswap to " + answer.peer().brief())
+                        .start(() -> send(answer, peerSender, place));
             }
             full = !closed;
         }
@@ -112,7 +114,7 @@ final class Uploads implements AutoCloseable {
         }
     }
 
-    private void send(Answer answer, Outlet outlet, Room.Place place) {
+    private void send(Answer answer, PeerSender peerSender, BufferBudget.Place place) {
         PeerId peer = answer.peer();
         try (place) {
             // A want can outlast the access of its peer.
@@ -127,7 +129,7 @@ final class Uploads implements AutoCloseable {
                                 block -> blocks.add(Payload.of(block)),
                                 () -> presences.add(new Presence(want.cid(), false)));
             }
-            outlet.write(new Message(List.of(), false, blocks, presences, answer.pending()), place::moved);
+            peerSender.write(new Message(List.of(), false, blocks, presences, answer.pending()), place::moved);
             answer.blocks().forEach(want -> reads.accept(want.cid()));
             partners.sent(
                     peer,
@@ -168,7 +170,7 @@ final class Uploads implements AutoCloseable {
         synchronized (this) {
             engine.gone(peer);
         }
-        outlets.drop(peer);
+        peerSenders.drop(peer);
     }
 
     synchronized List<Cid> wants(PeerId peer) {
@@ -176,7 +178,7 @@ final class Uploads implements AutoCloseable {
     }
 
     void closeIdle() {
-        outlets.closeIdle();
+        peerSenders.closeIdle();
     }
 
     @Override
@@ -184,6 +186,6 @@ final class Uploads implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        outlets.close();
+        peerSenders.close();
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import network.mycelium.ipfs.replication.list.Page;
 import network.mycelium.ipfs.replication.list.Root;
-import network.mycelium.ipfs.replication.members.Surroundings;
+import network.mycelium.ipfs.replication.members.ClusterView;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
 import network.mycelium.ipfs.replication.talk.Gossip;
@@ -33,14 +33,15 @@ final class Confirmation {
 
     private final SharedList list;
     private final Gossip gossip;
-    private final Crew crew;
-    private final Surroundings surroundings;
+    private final StorageMembers storageMembers;
+    private final ClusterView surroundings;
     private final Signal signal;
 
-    Confirmation(SharedList list, Gossip gossip, Crew crew, Surroundings surroundings, Signal signal) {
+    Confirmation(
+            SharedList list, Gossip gossip, StorageMembers storageMembers, ClusterView surroundings, Signal signal) {
         this.list = list;
         this.gossip = gossip;
-        this.crew = crew;
+        this.storageMembers = storageMembers;
         this.surroundings = surroundings;
         this.signal = signal;
     }
@@ -93,7 +94,7 @@ final class Confirmation {
     }
 
     private List<PeerId> others(Set<PeerId> told) {
-        return crew.candidates().stream()
+        return storageMembers.candidates().stream()
                 .map(Candidate::peer)
                 .filter(peer -> !gossip.isSelf(peer) && !told.contains(peer))
                 .toList();
@@ -135,7 +136,7 @@ final class Confirmation {
 
     private long trusted(Root root) {
         PlacementRule rule = surroundings.rule(root.cid());
-        return crew.candidates().stream()
+        return storageMembers.candidates().stream()
                 .filter(member -> rule.suits(member.peer(), member.trust(), root.storage())
                         && root.held().containsKey(member.peer()))
                 .count();
@@ -143,7 +144,7 @@ final class Confirmation {
 
     private String missing(Cid cid) {
         Root root = list.ask(pages -> pages.root(cid));
-        Map<Boolean, Long> able = crew.candidates().stream()
+        Map<Boolean, Long> able = storageMembers.candidates().stream()
                 .collect(Collectors.partitioningBy(
                         member -> member.trust() >= root.storage().trust(), Collectors.counting()));
         return "%d of %d replicas are there; %d members that live and keep replicas are trusted enough for %s, %d are not"
@@ -156,7 +157,7 @@ final class Confirmation {
     }
 
     /// Tells the others what this node has to say last.
-    void farewell() {
-        tellAll(crew.partners(), list.publish(), ConcurrentHashMap.newKeySet(), GOODBYE);
+    void eviction() {
+        tellAll(storageMembers.partners(), list.publish(), ConcurrentHashMap.newKeySet(), GOODBYE);
     }
 }

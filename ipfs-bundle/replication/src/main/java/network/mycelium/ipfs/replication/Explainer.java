@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import network.mycelium.ipfs.replication.Explanation.Place;
 import network.mycelium.ipfs.replication.Explanation.State;
-import network.mycelium.ipfs.replication.keep.Keeper;
+import network.mycelium.ipfs.replication.keep.ReplicaStore;
 import network.mycelium.ipfs.replication.list.Held;
 import network.mycelium.ipfs.replication.list.Page;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.Root;
 import network.mycelium.ipfs.replication.list.Space;
-import network.mycelium.ipfs.replication.members.Surroundings;
+import network.mycelium.ipfs.replication.members.ClusterView;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Placement;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
@@ -27,17 +27,22 @@ import network.mycelium.libp2p.multiformats.Cid;
 /// Tells people how it stands with replicas, by what this node knows at a moment.
 final class Explainer {
     private final SharedList list;
-    private final Surroundings surroundings;
+    private final ClusterView surroundings;
     private final Map<PeerId, Candidate> members = new HashMap<>();
     private final Map<PeerId, Boolean> expected = new HashMap<>();
-    private final Steward steward;
+    private final ReplicationController controller;
     private final Threat threat;
 
     /// @param members that live and keep replicas
-    Explainer(SharedList list, Surroundings surroundings, List<Candidate> members, Steward steward, Threat threat) {
+    Explainer(
+            SharedList list,
+            ClusterView surroundings,
+            List<Candidate> members,
+            ReplicationController controller,
+            Threat threat) {
         this.list = list;
         this.surroundings = surroundings;
-        this.steward = steward;
+        this.controller = controller;
         this.threat = threat;
         members.forEach(member -> this.members.put(member.peer(), member));
     }
@@ -63,7 +68,7 @@ final class Explainer {
                                 .isEmpty());
     }
 
-    Overview overview(Keeper keeper) {
+    Overview overview(ReplicaStore keeper) {
         List<PinStatus> pins = pins();
         return new Overview(
                 pins.size(),
@@ -77,7 +82,7 @@ final class Explainer {
     Explanation explain(Cid cid) {
         Root root = list.ask(pages -> pages.root(cid));
         Optional<PinStatus> status = root.wanted().isEmpty() ? Optional.empty() : Optional.of(status(root));
-        Placement placement = steward.placement(root, members.values(), threat);
+        Placement placement = controller.placement(root, members.values(), threat);
         var all = new TreeSet<PeerId>(Rank.of(cid));
         all.addAll(root.held().keySet());
         all.removeIf(surroundings::hasDeparted);

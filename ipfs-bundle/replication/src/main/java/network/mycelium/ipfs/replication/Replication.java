@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.exchange.Exchange;
-import network.mycelium.ipfs.replication.keep.Farewell;
-import network.mycelium.ipfs.replication.keep.Keeper;
 import network.mycelium.ipfs.replication.keep.LocalReplicas;
+import network.mycelium.ipfs.replication.keep.ReplicaEviction;
+import network.mycelium.ipfs.replication.keep.ReplicaStore;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.PinLedger;
 import network.mycelium.ipfs.replication.list.Space;
-import network.mycelium.ipfs.replication.members.Surroundings;
-import network.mycelium.ipfs.replication.members.Surroundings.Rights;
+import network.mycelium.ipfs.replication.members.ClusterView;
+import network.mycelium.ipfs.replication.members.ClusterView.Rights;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Layout;
 import network.mycelium.ipfs.replication.placement.Losses;
@@ -30,8 +30,8 @@ import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.ipfs.replication.placement.Strategy;
 import network.mycelium.ipfs.replication.placement.Threat;
 import network.mycelium.ipfs.replication.talk.Gossip;
+import network.mycelium.ipfs.replication.talk.ReplicationRpc;
 import network.mycelium.ipfs.replication.talk.SharedList;
-import network.mycelium.ipfs.replication.talk.Talks;
 import network.mycelium.ipfs.replication.wire.Answer.Outcome;
 import network.mycelium.ipfs.replication.wire.Request;
 import network.mycelium.ipfs.store.BlockStore;
@@ -78,13 +78,13 @@ public final class Replication implements AutoCloseable {
     private final PeerId self;
     private final SharedList list;
     private final LocalReplicas local;
-    private final Crew crew;
-    private final Surroundings surroundings;
-    private final Keeper keeper;
+    private final StorageMembers storageMembers;
+    private final ClusterView surroundings;
+    private final ReplicaStore keeper;
     private final Exchange exchange;
-    private final Farewell farewell;
-    private final Steward steward;
-    private final Talks talks;
+    private final ReplicaEviction eviction;
+    private final ReplicationController controller;
+    private final ReplicationRpc rpc;
     private final Gossip gossip;
     private final Signal signal = new Signal();
     private final Confirmation confirmation;
@@ -109,7 +109,7 @@ public final class Replication implements AutoCloseable {
             Log log,
             BlockStore store,
             Exchange exchange,
-            Surroundings surroundings,
+            ClusterView surroundings,
             Settings settings) {
         this.settings = settings;
         this.exchange = exchange;
@@ -118,17 +118,17 @@ public final class Replication implements AutoCloseable {
         this.self = host.id();
         this.list = new SharedList(envelopes, log, peer -> budget(surroundings.rights(peer)), surroundings);
         this.local = new LocalReplicas(store, exchange);
-        this.crew = new Crew(host, list, surroundings);
-        this.keeper = new Keeper(local, list, surroundings, settings.quota, signal::raise);
-        this.steward = new Steward(self, settings.strategy, settings.layout, surroundings::rule);
-        this.talks = new Talks(host, (peer, request) -> responder().apply(peer, request));
-        this.gossip = new Gossip(list, talks, crew::partners);
-        this.farewell = new Farewell(local, keeper, list, surroundings, gossip, signal::raise);
-        this.confirmation = new Confirmation(list, gossip, crew, surroundings, signal);
+        this.storageMembers = new StorageMembers(host, list, surroundings);
+        this.keeper = new ReplicaStore(local, list, surroundings, settings.quota, signal::raise);
+        this.controller = new ReplicationController(self, settings.strategy, settings.layout, surroundings::rule);
+        this.rpc = new ReplicationRpc(host, (peer, request) -> responder().apply(peer, request));
+        this.gossip = new Gossip(list, rpc, storageMembers::partners);
+        this.eviction = new ReplicaEviction(local, keeper, list, surroundings, gossip, signal::raise);
+        this.confirmation = new Confirmation(list, gossip, storageMembers, surroundings, signal);
     }
 
     private Responder responder() {
-        return new Responder(list, gossip, crew, surroundings, keeper, farewell, signal::raise);
+        return new Responder(list, gossip, storageMembers, surroundings, keeper, eviction, signal::raise);
     }
 
     private static long budget(Rights rights) {
@@ -141,7 +141,7 @@ public final class Replication implements AutoCloseable {
     public Replication start() {
         presence = surroundings.listen(signal::raise);
         exchange.reads(keeper::read);
-        farewell.start();
+        eviction.start();
         worker.start();
         return this;
     }
@@ -192,7 +192,7 @@ public final class Replication implements AutoCloseable {
             inherit();
             list.forgetDeparted(keeper::stores);
         }
-        steward.tick();
+        controller.tick();
         threat = settings.threat.or(losses.tick(surroundings.living().keySet()));
     }
 
@@ -203,7 +203,7 @@ public final class Replication implements AutoCloseable {
     }
 
     private void compare() {
-        List<PeerId> partners = new ArrayList<>(crew.partners());
+        List<PeerId> partners = new ArrayList<>(storageMembers.partners());
         if (partners.isEmpty()) {
             return;
         }
@@ -221,23 +221,23 @@ public final class Replication implements AutoCloseable {
     }
 
     private List<Candidate> members() {
-        return crew.candidates().stream()
+        return storageMembers.candidates().stream()
                 .filter(member -> member.peer().equals(self) || gossip.answers(member.peer()))
                 .toList();
     }
 
     private void repair() {
-        Steward.Plan plan = steward.plan(list.ask(Pages::roots), members(), threat);
+        ReplicationController.Plan plan = controller.plan(list.ask(Pages::roots), members(), threat);
         plan.keep().forEach((peer, roots) -> {
             if (peer.equals(self)) {
-                roots.forEach(root -> steward.answered(self, root, keeper.keep(root)));
+                roots.forEach(root -> controller.answered(self, root, keeper.keep(root)));
             } else {
                 ask(peer, roots, true);
             }
         });
         plan.leave().forEach((peer, roots) -> {
             if (peer.equals(self)) {
-                roots.forEach(farewell::consider);
+                roots.forEach(eviction::consider);
             } else {
                 ask(peer, roots, false);
             }
@@ -255,7 +255,7 @@ public final class Replication implements AutoCloseable {
                 List<Outcome> outcomes = gossip.ask(peer, keep ? new Request.Keep(roots) : new Request.Leave(roots))
                         .outcomes();
                 for (int i = 0; keep && i < Math.min(roots.size(), outcomes.size()); i++) {
-                    steward.answered(peer, roots.get(i), outcomes.get(i));
+                    controller.answered(peer, roots.get(i), outcomes.get(i));
                 }
             } catch (IOException e) {
                 LOG.log(Level.INFO, "{0} was not asked about {1} replicas: {2}", peer, roots.size(), e.getMessage());
@@ -331,7 +331,7 @@ public final class Replication implements AutoCloseable {
     }
 
     private Explainer explainer() {
-        return new Explainer(list, surroundings, members(), steward, threat);
+        return new Explainer(list, surroundings, members(), controller, threat);
     }
 
     public Overview overview() {
@@ -360,13 +360,13 @@ public final class Replication implements AutoCloseable {
         worker.interrupt();
         exchange.reads(cid -> {});
         presence.close();
-        farewell.close();
+        eviction.close();
         keeper.close();
         Map<PeerId, Space> spaces = list.ask(Pages::spaces);
         if (spaces.containsKey(self)) {
             list.tell(own -> own.space(spaces.get(self).close()));
-            confirmation.farewell();
+            confirmation.eviction();
         }
-        talks.close();
+        rpc.close();
     }
 }

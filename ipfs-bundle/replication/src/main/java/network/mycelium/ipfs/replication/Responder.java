@@ -3,14 +3,14 @@ package network.mycelium.ipfs.replication;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import network.mycelium.ipfs.replication.keep.Farewell;
-import network.mycelium.ipfs.replication.keep.Keeper;
-import network.mycelium.ipfs.replication.members.Surroundings;
-import network.mycelium.ipfs.replication.members.Surroundings.Rights;
+import network.mycelium.ipfs.replication.keep.ReplicaEviction;
+import network.mycelium.ipfs.replication.keep.ReplicaStore;
+import network.mycelium.ipfs.replication.members.ClusterView;
+import network.mycelium.ipfs.replication.members.ClusterView.Rights;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.talk.Gossip;
+import network.mycelium.ipfs.replication.talk.ReplicationRpc;
 import network.mycelium.ipfs.replication.talk.SharedList;
-import network.mycelium.ipfs.replication.talk.Talks;
 import network.mycelium.ipfs.replication.wire.Answer;
 import network.mycelium.ipfs.replication.wire.Answer.Outcome;
 import network.mycelium.ipfs.replication.wire.Request;
@@ -27,10 +27,10 @@ import network.mycelium.node.command.Access;
 record Responder(
         SharedList list,
         Gossip gossip,
-        Crew crew,
-        Surroundings surroundings,
-        Keeper keeper,
-        Farewell farewell,
+        StorageMembers storageMembers,
+        ClusterView surroundings,
+        ReplicaStore keeper,
+        ReplicaEviction eviction,
         Runnable news)
         implements BiFunction<PeerId, Request, Answer> {
 
@@ -46,7 +46,8 @@ record Responder(
         gossip.heard(peer);
         return switch (request) {
             case Request.Sum sum -> gossip.compared(sum);
-            case Request.Have(var owners) -> Answer.pages(list.ask(pages -> pages.newer(owners, Talks.MAX_PAGES)));
+            case Request.Have(var owners) ->
+                Answer.pages(list.ask(pages -> pages.newer(owners, ReplicationRpc.MAX_PAGES)));
             case Request.Tell(List<byte[]> envelopes) -> {
                 if (gossip.take(envelopes, peer)) {
                     news.run();
@@ -56,21 +57,21 @@ record Responder(
             case Request.Keep(List<Cid> roots) -> each(peer, roots, keeper::keep);
             case Request.Leave(List<Cid> roots) ->
                 each(peer, roots, root -> {
-                    farewell.consider(root);
+                    eviction.consider(root);
                     return Outcome.LATER;
                 });
-            case Request.Challenge challenge -> Answer.proof(farewell.answer(challenge));
+            case Request.Challenge challenge -> Answer.proof(eviction.answer(challenge));
         };
     }
 
     private Answer each(PeerId peer, List<Cid> roots, Function<Cid, Outcome> what) {
-        List<Candidate> members = crew.candidates();
+        List<Candidate> members = storageMembers.candidates();
         if (members.stream().map(Candidate::peer).noneMatch(peer::equals)) {
             // It has just come, and its pages are on their way.
             return Answer.outcomes(roots.stream().map(root -> Outcome.UNKNOWN).toList());
         }
         return Answer.outcomes(roots.stream()
-                .map(root -> crew.isSteward(peer, root, members) ? what.apply(root) : Outcome.DENIED)
+                .map(root -> storageMembers.isSteward(peer, root, members) ? what.apply(root) : Outcome.DENIED)
                 .toList());
     }
 }

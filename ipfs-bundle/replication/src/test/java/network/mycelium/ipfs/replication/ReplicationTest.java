@@ -17,7 +17,7 @@ import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.replication.TestNodes.Node;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
 import network.mycelium.ipfs.replication.placement.StorageClass;
-import network.mycelium.ipfs.replication.talk.Talks;
+import network.mycelium.ipfs.replication.talk.ReplicationRpc;
 import network.mycelium.ipfs.replication.wire.Answer;
 import network.mycelium.ipfs.replication.wire.Answer.Outcome;
 import network.mycelium.ipfs.replication.wire.Request;
@@ -164,19 +164,19 @@ class ReplicationTest {
         var swarm = four.getLast().swarm;
         for (Node victim : four.subList(0, 3)) {
             // On its node's own protocol, as its node.
-            try (Stream stream = swarm.open(victim.id(), Talks.PROTOCOL)) {
+            try (Stream stream = swarm.open(victim.id(), ReplicationRpc.PROTOCOL)) {
                 Delimited.write(stream, new Request.Leave(List.of(root)).toBytes());
                 assertThat(Answer.parse(Delimited.read(stream.input(), 1000)).outcomes())
                         .hasSize(1);
             }
-            try (Stream stream = swarm.open(victim.id(), Talks.PROTOCOL)) {
+            try (Stream stream = swarm.open(victim.id(), ReplicationRpc.PROTOCOL)) {
                 Delimited.write(stream, new Request.Keep(List.of(stranger)).toBytes());
                 assertThat(Answer.parse(Delimited.read(stream.input(), 1000)).outcomes())
                         .containsAnyOf(Outcome.UNKNOWN, Outcome.DENIED);
             }
         }
         nodes.access.put(four.getLast().id(), Access.RESTRICTED);
-        try (Stream stream = swarm.open(four.getFirst().id(), Talks.PROTOCOL)) {
+        try (Stream stream = swarm.open(four.getFirst().id(), ReplicationRpc.PROTOCOL)) {
             Delimited.write(stream, new Request.Sum(0).toBytes());
             assertThatThrownBy(() -> Delimited.read(stream.input(), 1000)).isInstanceOf(IOException.class);
         }

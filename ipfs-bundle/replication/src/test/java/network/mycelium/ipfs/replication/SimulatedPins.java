@@ -78,7 +78,7 @@ final class SimulatedPins implements Roster {
         Pages pages;
         OwnPages own;
         PinLedger ledger;
-        private Steward steward;
+        private ReplicationController controller;
         private final Map<Cid, Integer> unpinnedTicks = new HashMap<>();
 
         Node() {
@@ -90,7 +90,7 @@ final class SimulatedPins implements Roster {
             pages = new Pages();
             own = new OwnPages();
             ledger = new PinLedger(id, pages, own, SimulatedPins.this);
-            steward = new Steward(id, Strategy.PERIODIC, Layout.EVEN, root -> PlacementRule.NONE);
+            controller = new ReplicationController(id, Strategy.PERIODIC, Layout.EVEN, root -> PlacementRule.NONE);
             unpinnedTicks.clear();
             log.forEach((owner, all) -> List.copyOf(all.values()).forEach(page -> take(owner, page)));
             ledger.refresh();
@@ -186,12 +186,12 @@ final class SimulatedPins implements Roster {
             publish();
             ledger.forgetDeparted(this::stores);
             log.keySet().retainAll(pages.sums().keySet());
-            steward.tick();
+            controller.tick();
             Map<PeerId, List<Cid>> asked =
-                    steward.plan(pages.roots(), candidates(), Threat.NONE).keep();
+                    controller.plan(pages.roots(), candidates(), Threat.NONE).keep();
             for (Node other : peers) {
                 asked.getOrDefault(other.id, List.of())
-                        .forEach(root -> steward.answered(other.id, root, other.fetch(root)));
+                        .forEach(root -> controller.answered(other.id, root, other.fetch(root)));
             }
         }
 

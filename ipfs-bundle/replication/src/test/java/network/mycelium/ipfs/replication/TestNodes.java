@@ -20,8 +20,8 @@ import network.mycelium.ipfs.content.AddOptions;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.replication.Replication.Settings;
+import network.mycelium.ipfs.replication.members.ClusterView;
 import network.mycelium.ipfs.replication.members.Neighbour;
-import network.mycelium.ipfs.replication.members.Surroundings;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
 import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.ipfs.replication.placement.Strategy;
@@ -65,7 +65,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     /// One of them, while it runs.
-    final class Node implements Surroundings, AutoCloseable {
+    final class Node implements ClusterView, AutoCloseable {
         final int number;
         final String life;
         final long quota;

@@ -42,13 +42,13 @@ public final class WantManager<S> {
     /// What was wanted a moment ago: it may come once more, and that is no fault.
     private final Set<Multihash> recent = new LinkedHashSet<>();
 
-    private final Liars liars = new Liars();
+    private final PeerBlocklist blocklist = new PeerBlocklist();
 
     private int asked;
 
     /// A peer can be asked from now on.
     public void connected(PeerId peer, long now) {
-        if (!knows(peer) && !liars.has(peer, now)) {
+        if (!knows(peer) && !blocklist.has(peer, now)) {
             var source = new Source(peer);
             sources.put(peer, source);
             sought.forEach(wanted -> askWhether(source, wanted, now));
@@ -194,7 +194,7 @@ public final class WantManager<S> {
         }
         if (source.lied() >= MAX_LIES) {
             disconnected(source.peer(), now);
-            liars.add(source.peer(), now);
+            blocklist.add(source.peer(), now);
         }
     }
 

@@ -173,14 +173,14 @@ class UnixFsTest {
         Entry leaf = file(new byte[100], SMALL);
         var link = new Link(leaf.cid(), Optional.empty(), OptionalLong.empty());
         OptionalLong none = OptionalLong.empty();
-        Cid[] liars = {
+        Cid[] blocklist = {
             node(Type.FILE, List.of(link), OptionalLong.of(100), List.of(), none),
             node(Type.FILE, List.of(link), OptionalLong.of(99), List.of(100L), none),
             node(Type.FILE, List.of(link), OptionalLong.of(99), List.of(99L), none),
             node(Type.FILE, List.of(link, link), OptionalLong.of(1), List.of(Long.MAX_VALUE, Long.MAX_VALUE), none),
             node(Type.DIRECTORY, List.of(link), none, List.of(), none)
         };
-        for (Cid liar : liars) {
+        for (Cid liar : blocklist) {
             assertThatThrownBy(() -> read(liar, 0, 100)).isInstanceOf(IOException.class);
         }
         for (long fanout : new long[] {0, 7, 4, 2_048, 1L << 31}) {

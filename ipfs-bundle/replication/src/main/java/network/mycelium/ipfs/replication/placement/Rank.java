@@ -20,7 +20,7 @@ public final class Rank {
     }
 
     /// Who takes care of a root: the first of those who live.
-    public static Optional<PeerId> steward(Cid root, Collection<PeerId> living) {
+    public static Optional<PeerId> controller(Cid root, Collection<PeerId> living) {
         return living.stream().min(of(root));
     }
 

@@ -32,7 +32,7 @@ public final class Gossip {
     private static final int MAX_OWNERS = 300;
 
     private final SharedList list;
-    private final Talks talks;
+    private final ReplicationRpc rpc;
     private final Supplier<Set<PeerId>> partners;
     /// Guarded by this. Who has an entry is being told.
     private final Map<PeerId, List<byte[]>> waiting = new HashMap<>();
@@ -40,9 +40,9 @@ public final class Gossip {
     private final Map<PeerId, Integer> silent = new ConcurrentHashMap<>();
 
     /// @param partners living members that keep replicas, without this node
-    public Gossip(SharedList list, Talks talks, Supplier<Set<PeerId>> partners) {
+    public Gossip(SharedList list, ReplicationRpc rpc, Supplier<Set<PeerId>> partners) {
         this.list = list;
-        this.talks = talks;
+        this.rpc = rpc;
         this.partners = partners;
     }
 
@@ -63,7 +63,7 @@ public final class Gossip {
     /// Asks, and remembers whether there was an answer.
     public Answer ask(PeerId peer, Request request) throws IOException {
         try {
-            Answer answer = talks.ask(peer, request);
+            Answer answer = rpc.ask(peer, request);
             heard(peer);
             return answer;
         } catch (IOException e) {
@@ -131,7 +131,7 @@ public final class Gossip {
         List<byte[]> queue = waiting.get(to);
         List<byte[]> part = new ArrayList<>();
         long size = 0;
-        while (!queue.isEmpty() && (part.isEmpty() || size + queue.getFirst().length <= Talks.MAX_PAGES)) {
+        while (!queue.isEmpty() && (part.isEmpty() || size + queue.getFirst().length <= ReplicationRpc.MAX_PAGES)) {
             size += queue.getFirst().length;
             part.add(queue.removeFirst());
         }

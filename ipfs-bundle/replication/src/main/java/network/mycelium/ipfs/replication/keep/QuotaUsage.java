@@ -7,7 +7,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// Which replicas take how much, and for whom. Safe from any thread.
-final class Charges {
+final class QuotaUsage {
     /// @param owner who wants it
     record Charge(PeerId owner, long bytes) {}
 

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import network.mycelium.ipfs.core.Block;
-import network.mycelium.ipfs.replication.Steward.Plan;
+import network.mycelium.ipfs.replication.ReplicationController.Plan;
 import network.mycelium.ipfs.replication.list.Held;
 import network.mycelium.ipfs.replication.list.Root;
 import network.mycelium.ipfs.replication.list.Wanted;
@@ -29,7 +29,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
-class StewardTest {
+class ReplicationControllerTest {
     private static final int MINIMUM = StorageClass.STANDARD.replicas();
 
     private static PeerId peer(int number) {
@@ -53,8 +53,8 @@ class StewardTest {
         return new Root(cid, Map.of(peer(0), new Wanted(StorageClass.STANDARD, 1)), held);
     }
 
-    private static Steward steward(int number) {
-        return new Steward(peer(number), Strategy.PERIODIC, Layout.EVEN, any -> PlacementRule.NONE);
+    private static ReplicationController controller(int number) {
+        return new ReplicationController(peer(number), Strategy.PERIODIC, Layout.EVEN, any -> PlacementRule.NONE);
     }
 
     /// Each node sees others die a little later or earlier, so several believe to be the steward.
@@ -63,12 +63,13 @@ class StewardTest {
         Seeds.each(60, seed -> {
             var random = new Random(seed);
             List<Candidate> members = new ArrayList<>(IntStream.range(0, 6 + random.nextInt(6))
-                    .mapToObj(StewardTest::member)
+                    .mapToObj(ReplicationControllerTest::member)
                     .toList());
-            Map<PeerId, Steward> stewards = new HashMap<>();
+            Map<PeerId, ReplicationController> stewards = new HashMap<>();
             members.forEach(member -> stewards.put(
                     member.peer(),
-                    new Steward(member.peer(), Strategy.PERIODIC, Layout.EVEN, any -> PlacementRule.NONE)));
+                    new ReplicationController(
+                            member.peer(), Strategy.PERIODIC, Layout.EVEN, any -> PlacementRule.NONE)));
             Map<Cid, Set<PeerId>> replicas = new HashMap<>();
             IntStream.range(0, 40)
                     .forEach(i -> replicas.put(
@@ -87,16 +88,16 @@ class StewardTest {
                     if (!quiet && random.nextBoolean()) {
                         view.remove(random.nextInt(view.size()));
                     }
-                    Steward steward = stewards.get(member.peer());
-                    steward.tick();
+                    ReplicationController controller = stewards.get(member.peer());
+                    controller.tick();
                     List<Root> list = replicas.entrySet().stream()
                             .map(one -> wanted(one.getKey(), one.getValue()))
                             .toList();
-                    Plan plan = steward.plan(list, view, Threat.NONE);
+                    Plan plan = controller.plan(list, view, Threat.NONE);
                     plan.keep()
                             .forEach((peer, roots) -> roots.forEach(root -> {
                                 replicas.get(root).add(peer);
-                                steward.answered(peer, root, Outcome.DONE);
+                                controller.answered(peer, root, Outcome.DONE);
                             }));
                     plan.leave()
                             .forEach((peer, roots) -> roots.forEach(root -> {
@@ -117,24 +118,27 @@ class StewardTest {
     @Test
     void who_refuses_or_never_finishes_is_replaced() {
         Cid cid = root(1);
-        List<Candidate> members =
-                IntStream.range(0, 6).mapToObj(StewardTest::member).toList();
-        Steward steward = IntStream.range(0, 6)
-                .mapToObj(StewardTest::steward)
+        List<Candidate> members = IntStream.range(0, 6)
+                .mapToObj(ReplicationControllerTest::member)
+                .toList();
+        ReplicationController controller = IntStream.range(0, 6)
+                .mapToObj(ReplicationControllerTest::controller)
                 .filter(one -> !one.plan(List.of(wanted(cid, Set.of())), members, Threat.NONE)
                         .isEmpty())
                 .findFirst()
                 .orElseThrow();
-        Set<PeerId> asked = steward.plan(List.of(wanted(cid, Set.of())), members, Threat.NONE)
+        Set<PeerId> asked = controller
+                .plan(List.of(wanted(cid, Set.of())), members, Threat.NONE)
                 .keep()
                 .keySet();
         assertThat(asked).hasSize(3);
         List<PeerId> three = List.copyOf(asked);
-        steward.answered(three.get(0), cid, Outcome.NO_ROOM);
-        steward.answered(three.get(1), cid, Outcome.LATER);
-        steward.answered(three.get(2), cid, Outcome.LATER);
+        controller.answered(three.get(0), cid, Outcome.NO_ROOM);
+        controller.answered(three.get(1), cid, Outcome.LATER);
+        controller.answered(three.get(2), cid, Outcome.LATER);
 
-        Set<PeerId> second = steward.plan(List.of(wanted(cid, Set.of())), members, Threat.NONE)
+        Set<PeerId> second = controller
+                .plan(List.of(wanted(cid, Set.of())), members, Threat.NONE)
                 .keep()
                 .keySet();
         assertThat(second).as("one in the place of who had no room").hasSize(1).doesNotContainAnyElementsOf(asked);
@@ -142,11 +146,12 @@ class StewardTest {
         Set<PeerId> holders = Set.of(three.get(1), second.iterator().next());
         Set<PeerId> third = new HashSet<>();
         for (int tick = 0; tick < 6; tick++) {
-            steward.tick();
-            third = steward.plan(List.of(wanted(cid, holders)), members, Threat.NONE)
+            controller.tick();
+            third = controller
+                    .plan(List.of(wanted(cid, holders)), members, Threat.NONE)
                     .keep()
                     .keySet();
-            third.forEach(peer -> steward.answered(peer, cid, Outcome.LATER));
+            third.forEach(peer -> controller.answered(peer, cid, Outcome.LATER));
         }
         assertThat(third).as("one in the place of who only promised").hasSize(1).doesNotContain(three.get(2));
     }

@@ -11,13 +11,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import network.mycelium.ipfs.replication.keep.Charges.Charge;
+import network.mycelium.ipfs.replication.keep.QuotaUsage.Charge;
 import network.mycelium.ipfs.replication.list.Held;
 import network.mycelium.ipfs.replication.list.OwnPages;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.Root;
 import network.mycelium.ipfs.replication.list.Space;
-import network.mycelium.ipfs.replication.members.Surroundings;
+import network.mycelium.ipfs.replication.members.ClusterView;
 import network.mycelium.ipfs.replication.placement.Placement.Holding;
 import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.ipfs.replication.talk.SharedList;
@@ -35,8 +35,8 @@ import network.mycelium.storage.StorageException;
 /// | a member of standard access | half |
 /// | of limited access | a tenth |
 /// | others | nothing |
-public final class Keeper implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Keeper.class.getName());
+public final class ReplicaStore implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(ReplicaStore.class.getName());
     /// Replicas that are fetched at once, and that may wait for it.
     private static final int FETCHES = 4;
     private static final int MAX_COMING = 4096;
@@ -45,12 +45,12 @@ public final class Keeper implements AutoCloseable {
 
     private final LocalReplicas local;
     private final SharedList list;
-    private final Surroundings surroundings;
+    private final ClusterView surroundings;
     private final Runnable changed;
     private final long quota;
     private final Reads reads = new Reads();
-    private final Charges kept = new Charges();
-    private final Charges coming = new Charges();
+    private final QuotaUsage kept = new QuotaUsage();
+    private final QuotaUsage coming = new QuotaUsage();
     private final Map<Cid, Integer> unwanted = new HashMap<>();
     private final Semaphore fetches = new Semaphore(FETCHES);
     private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
@@ -58,7 +58,7 @@ public final class Keeper implements AutoCloseable {
 
     /// @param quota bytes that replicas for others may take
     /// @param changed called when this node has something new to tell
-    public Keeper(LocalReplicas local, SharedList list, Surroundings surroundings, long quota, Runnable changed) {
+    public ReplicaStore(LocalReplicas local, SharedList list, ClusterView surroundings, long quota, Runnable changed) {
         this.local = local;
         this.list = list;
         this.surroundings = surroundings;

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.libp2p.PeerId;
 
 /// Peers who sent wrong blocks, of which the last 1,024 are not asked for ten minutes. Times are in nanoseconds.
-final class Liars {
+final class PeerBlocklist {
     private static final long DISTRUST = TimeUnit.MINUTES.toNanos(10);
     private static final int MAX = 1_024;
 

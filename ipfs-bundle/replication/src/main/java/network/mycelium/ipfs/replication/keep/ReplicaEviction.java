@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.replication.list.Root;
+import network.mycelium.ipfs.replication.members.ClusterView;
 import network.mycelium.ipfs.replication.members.Neighbour;
-import network.mycelium.ipfs.replication.members.Surroundings;
 import network.mycelium.ipfs.replication.placement.Placement.Holding;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
 import network.mycelium.ipfs.replication.talk.Gossip;
@@ -32,14 +32,14 @@ import network.mycelium.libp2p.multiformats.Multihash;
 /// A node first notes that a replica is leaving, and asks then; while it is noted the node proves nothing to others.
 /// Of several that leave at once, the last to note it finds only those who stay. So at least as many stay as the
 /// class asks for, whatever the order, and no clock is needed.
-public final class Farewell implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Farewell.class.getName());
+public final class ReplicaEviction implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(ReplicaEviction.class.getName());
     private static final int MAX_WAITING = 4096;
 
     private final LocalReplicas local;
-    private final Keeper keeper;
+    private final ReplicaStore keeper;
     private final SharedList list;
-    private final Surroundings surroundings;
+    private final ClusterView surroundings;
     private final Gossip gossip;
     private final Runnable changed;
     private final SecureRandom random = new SecureRandom();
@@ -48,11 +48,11 @@ public final class Farewell implements AutoCloseable {
     private final Thread worker = Thread.ofVirtual().name("replicas that go").unstarted(this::run);
 
     /// @param changed called when a replica has gone
-    public Farewell(
+    public ReplicaEviction(
             LocalReplicas local,
-            Keeper keeper,
+            ReplicaStore keeper,
             SharedList list,
-            Surroundings surroundings,
+            ClusterView surroundings,
             Gossip gossip,
             Runnable changed) {
         this.local = local;

@@ -14,7 +14,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 
 /// Requests and answers about replicas, each on a stream of its own. Safe from any thread.
-public final class Talks implements ProtocolHandler, AutoCloseable {
+public final class ReplicationRpc implements ProtocolHandler, AutoCloseable {
     public static final String PROTOCOL = "/mycelium/ipfs/replicas/1.0.0";
 
     /// The most envelopes in one message, in bytes; a message has a mebibyte at most.
@@ -33,7 +33,7 @@ public final class Talks implements ProtocolHandler, AutoCloseable {
     /// Offers the protocol from now on.
     ///
     /// @param responder throws an IllegalArgumentException for who may not ask that
-    public Talks(Host host, BiFunction<PeerId, Request, Answer> responder) {
+    public ReplicationRpc(Host host, BiFunction<PeerId, Request, Answer> responder) {
         this.host = host;
         this.responder = responder;
         this.offer = host.handle(PROTOCOL, this);

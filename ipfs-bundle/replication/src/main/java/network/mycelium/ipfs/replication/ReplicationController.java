@@ -24,7 +24,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 
 /// Decides about the roots of which this node is the steward: the first of the living in their rendezvous order. Two
 /// that believe to be it at once cost a replica too many. No clock: time comes as ticks. Safe from any thread.
-final class Steward {
+final class ReplicationController {
     /// Ticks for which a node is not asked again that had no room, or did not do what it took on.
     private static final int REFUSED = 10;
     /// Ticks in which it should have fetched something small.
@@ -58,7 +58,7 @@ final class Steward {
     private int tick;
 
     /// @param rules what the network decided about a root
-    Steward(PeerId self, Strategy strategy, Layout layout, Function<Cid, PlacementRule> rules) {
+    ReplicationController(PeerId self, Strategy strategy, Layout layout, Function<Cid, PlacementRule> rules) {
         this.self = self;
         this.strategy = strategy;
         this.layout = layout;
@@ -83,7 +83,7 @@ final class Steward {
         Set<Asked> current = new HashSet<>();
         for (Root root : roots) {
             if (root.wanted().isEmpty()
-                    || !Rank.steward(root.cid(), living).filter(self::equals).isPresent()) {
+                    || !Rank.controller(root.cid(), living).filter(self::equals).isPresent()) {
                 continue;
             }
             Placement placement = placement(root, members, threat, holdings(root, living, current));

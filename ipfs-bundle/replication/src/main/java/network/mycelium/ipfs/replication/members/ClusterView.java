@@ -8,7 +8,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 
 /// What replication asks about the network. Safe from any thread.
-public interface Surroundings extends Roster {
+public interface ClusterView extends Roster {
     /// What a member may do.
     ///
     /// @param belongs whether it is a member

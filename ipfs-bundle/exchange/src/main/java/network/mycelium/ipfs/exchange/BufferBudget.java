@@ -12,7 +12,7 @@ import network.mycelium.libp2p.PeerId;
 
 /// Memory for messages on their way in one direction. When there is none left, who moves his slower than 64 KiB a
 /// second gives way. Safe from any thread.
-final class Room {
+final class BufferBudget {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long LEAST_PACE = 64 << 10;
     private static final long PATIENCE = 30 * SECOND;
@@ -58,7 +58,7 @@ final class Room {
     private long used;
 
     /// @param ofPeer bytes of one peer, which may always have one message
-    Room(long max, long ofPeer) {
+    BufferBudget(long max, long ofPeer) {
         this.max = max;
         this.ofPeer = ofPeer;
     }

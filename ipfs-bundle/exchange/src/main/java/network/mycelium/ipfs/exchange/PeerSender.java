@@ -19,7 +19,7 @@ import network.mycelium.libp2p.Stream;
 
 /// Sends messages to one peer, one after the other, on a stream that is opened when it is needed and closed when it is
 /// not. It never dials. Safe from any thread.
-final class Outlet {
+final class PeerSender {
     /// Best first.
     static final List<String> PROTOCOLS = List.of("/ipfs/bitswap/1.2.0", "/ipfs/bitswap/1.1.0", "/ipfs/bitswap/1.0.0");
 
@@ -35,7 +35,7 @@ final class Outlet {
     private volatile Stream stream;
     private volatile long used;
 
-    Outlet(Host host, PeerId peer) {
+    PeerSender(Host host, PeerId peer) {
         this.host = host;
         this.peer = peer;
     }

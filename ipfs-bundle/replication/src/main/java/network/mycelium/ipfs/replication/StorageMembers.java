@@ -7,27 +7,27 @@ import java.util.Map;
 import java.util.Set;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.Space;
+import network.mycelium.ipfs.replication.members.ClusterView;
+import network.mycelium.ipfs.replication.members.ClusterView.Rights;
 import network.mycelium.ipfs.replication.members.Neighbour;
-import network.mycelium.ipfs.replication.members.Surroundings;
-import network.mycelium.ipfs.replication.members.Surroundings.Rights;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Rank;
+import network.mycelium.ipfs.replication.talk.ReplicationRpc;
 import network.mycelium.ipfs.replication.talk.SharedList;
-import network.mycelium.ipfs.replication.talk.Talks;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// The members that live and keep replicas. Safe from any thread.
-final class Crew {
+final class StorageMembers {
     /// Who may ask for replicas of a root: its steward, and those who would be it if others see fewer nodes living.
     private static final int STEWARDS = 3;
 
     private final Host host;
     private final SharedList list;
-    private final Surroundings surroundings;
+    private final ClusterView surroundings;
 
-    Crew(Host host, SharedList list, Surroundings surroundings) {
+    StorageMembers(Host host, SharedList list, ClusterView surroundings) {
         this.host = host;
         this.list = list;
         this.surroundings = surroundings;
@@ -66,7 +66,7 @@ final class Crew {
         partners.remove(host.id());
         partners.removeIf(peer -> !spaces.containsKey(peer)
                 && host.peer(peer)
-                        .filter(known -> known.protocols().contains(Talks.PROTOCOL))
+                        .filter(known -> known.protocols().contains(ReplicationRpc.PROTOCOL))
                         .isEmpty());
         return partners;
     }
