@@ -16,12 +16,12 @@ import network.mycelium.bft.core.ledger.Operation.Propose;
 import network.mycelium.bft.core.ledger.Operation.Vote;
 import network.mycelium.bft.core.ledger.Outcome;
 import network.mycelium.bft.core.ledger.Outcome.Code;
-import network.mycelium.bft.provider.decision.Accuser;
-import network.mycelium.bft.provider.decision.Judge;
+import network.mycelium.bft.provider.decision.EquivocationReporter;
 import network.mycelium.bft.provider.decision.Lies;
 import network.mycelium.bft.provider.decision.OpenVotes;
 import network.mycelium.bft.provider.decision.RefusalLog;
-import network.mycelium.bft.provider.decision.Reliance;
+import network.mycelium.bft.provider.decision.TrustThreshold;
+import network.mycelium.bft.provider.decision.VotePolicy;
 import network.mycelium.bft.provider.decision.VoteReports;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.epoch.Part;
@@ -62,11 +62,11 @@ import org.osgi.service.metatype.annotations.Designate;
 @Designate(ocd = BftConfig.class)
 public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.Source {
     private final Charters charters;
-    private final Judge judge;
+    private final VotePolicy judge;
     private final Lies lies;
     private final RefusalLog refusals;
     private final Quorum quorum;
-    private final Accuser accuser;
+    private final EquivocationReporter reporter;
     private final VoteReports reports;
     private final boolean excludesLiars;
     private final Engine engine;
@@ -97,10 +97,13 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
         this.excludesLiars = config.exclude_liars();
         var signatures = new EnvelopeSignatures(envelopes);
         var members = new NetworkMembers(
-                identity, charters, new Reliance(host.id(), config.approve_trust(), () -> Optional.ofNullable(trust)));
-        this.judge = new Judge(members, signatures, excludesLiars, Arrays.asList(config.approve()));
+                identity,
+                charters,
+                new TrustThreshold(host.id(), config.approve_trust(), () -> Optional.ofNullable(trust)));
+        this.judge = new VotePolicy(members, signatures, excludesLiars, Arrays.asList(config.approve()));
         this.lies = new Lies(stores.log("lies", new Log.Options(4L << 20)));
-        this.accuser = new Accuser(Key.of(host.id()), lies, identity, statements, decisions, Engine::millis);
+        this.reporter =
+                new EquivocationReporter(Key.of(host.id()), lies, identity, statements, decisions, Engine::millis);
         this.reports = new VoteReports(host.id());
         this.engine = new Engine(
                 host,
@@ -138,7 +141,7 @@ public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.
     private void duties(Part part, OpenVotes votes) {
         lastVotes = votes;
         if (part.votes() && excludesLiars && isQuorums(MemberDecisions.EXCLUSION)) {
-            accuser.work(part.validators());
+            reporter.work(part.validators());
         }
         Trust here = trust;
         if (here != null) {

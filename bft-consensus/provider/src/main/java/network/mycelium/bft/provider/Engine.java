@@ -19,11 +19,11 @@ import network.mycelium.bft.core.ledger.Request;
 import network.mycelium.bft.core.vote.Evidence;
 import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.core.vote.Validators;
-import network.mycelium.bft.provider.decision.Clerk;
-import network.mycelium.bft.provider.decision.Judge;
 import network.mycelium.bft.provider.decision.Lies;
 import network.mycelium.bft.provider.decision.OpenVotes;
+import network.mycelium.bft.provider.decision.ProposalSubmitter;
 import network.mycelium.bft.provider.decision.RefusalLog;
+import network.mycelium.bft.provider.decision.VotePolicy;
 import network.mycelium.bft.provider.epoch.EpochKeeper;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.epoch.Part;
@@ -58,7 +58,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     private final EpochKeeper keeper;
     private final Requests requests;
     private final RequestExchange exchange;
-    private final Clerk clerk;
+    private final ProposalSubmitter submitter;
     private final Lies lies;
     private final RefusalLog refusals;
     private final LapseWatch lapses;
@@ -74,7 +74,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
             Signatures signatures,
             Quorum quorum,
             EpochLogs logs,
-            Judge judge,
+            VotePolicy judge,
             Lies lies,
             RefusalLog refusals,
             Admitted admitted,
@@ -86,7 +86,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
         this.refusals = refusals;
         this.duties = duties;
         this.requests = new Requests(self, signatures, Engine::micros, this::send);
-        this.clerk = new Clerk(self, quorum, judge, requests::submit, Engine::millis);
+        this.submitter = new ProposalSubmitter(self, quorum, judge, requests::submit, Engine::millis);
         this.lapses = new LapseWatch(requests::submit, term, System::nanoTime);
         this.keeper = new EpochKeeper(host, quorum, logs, signatures, admitted.mayLookOn(), this);
         this.exchange = new RequestExchange(host, keeper::part, signatures, admitted.mayAsk());
@@ -135,7 +135,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
         Ledger ledger = part.ledger();
         var votes = new OpenVotes(ledger, quorum);
         if (part.votes() && !ledger.ended()) {
-            clerk.work(votes, EpochKeeper.validators(quorum.epochs()));
+            submitter.work(votes, EpochKeeper.validators(quorum.epochs()));
             lapses.look(ledger);
             keeper.awaited().ifPresent(next -> end(ledger, next));
         }
@@ -166,7 +166,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     @Override
     public void changed(Ledger ledger, List<Event> events) {
         requests.changed(ledger, events);
-        clerk.changed(events);
+        submitter.changed(events);
         refusals.changed(events);
         wake();
     }

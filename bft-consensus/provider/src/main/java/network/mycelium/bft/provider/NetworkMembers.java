@@ -2,7 +2,7 @@ package network.mycelium.bft.provider;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import network.mycelium.bft.provider.decision.Judge;
+import network.mycelium.bft.provider.decision.VotePolicy;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -13,7 +13,8 @@ import network.mycelium.node.command.Access;
 /// Who may do what with the validators. Safe from any thread.
 ///
 /// @param relied on which operators this validator relies
-record NetworkMembers(NetworkIdentity identity, Charters charters, Predicate<PeerId> relied) implements Judge.Members {
+record NetworkMembers(NetworkIdentity identity, Charters charters, Predicate<PeerId> relied)
+        implements VotePolicy.Members {
     private Optional<Member> member(PeerId peer) {
         return identity.member(peer)
                 .filter(member -> !member.revoked() && member.peer().equals(peer));

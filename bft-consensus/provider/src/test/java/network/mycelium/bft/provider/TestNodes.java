@@ -18,9 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import network.mycelium.bft.core.Votes;
 import network.mycelium.bft.core.vote.Signatures;
-import network.mycelium.bft.provider.decision.Judge;
 import network.mycelium.bft.provider.decision.Lies;
 import network.mycelium.bft.provider.decision.RefusalLog;
+import network.mycelium.bft.provider.decision.VotePolicy;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.replica.EnvelopeSignatures;
 import network.mycelium.component.fence.FenceTerm;
@@ -71,7 +71,7 @@ final class TestNodes implements AutoCloseable {
     /// One of them, while it runs.
     final class Node implements Quorum, AutoCloseable {
         final int number;
-        final Judge judge;
+        final VotePolicy judge;
         final Lies lies;
         final RefusalLog refusals;
         final Engine engine;
@@ -84,7 +84,7 @@ final class TestNodes implements AutoCloseable {
             this.host = network.host(peer(number));
             this.stores = TestStores.in(folder.resolve("node" + number), BUNDLE);
             Signatures signatures = new EnvelopeSignatures(new NodeEnvelopes(Votes.key(number)));
-            this.judge = new Judge(new Everybody(), signatures, true, List.of("publisher"));
+            this.judge = new VotePolicy(new Everybody(), signatures, true, List.of("publisher"));
             this.lies = new Lies(stores.stores().log("lies", Log.Options.DEFAULT));
             this.refusals = new RefusalLog(stores.stores().log("refusals", RefusalLog.OPTIONS));
             this.engine = new Engine(
@@ -171,7 +171,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     /// The first node is the operator's.
-    private static final class Everybody implements Judge.Members {
+    private static final class Everybody implements VotePolicy.Members {
         @Override
         public boolean isOperator(String peer) {
             return peer(1).toString().equals(peer);

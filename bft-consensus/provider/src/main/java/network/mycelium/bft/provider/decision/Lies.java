@@ -19,7 +19,7 @@ public final class Lies {
     private static final Logger LOG = System.getLogger(Lies.class.getName());
 
     /// @param liar whose votes they are
-    public record Proven(Key liar, Lie lie) {}
+    public record Proven(Key liar, Equivocation lie) {}
 
     private record Place(Hash epoch, int signer) {}
 
@@ -33,7 +33,8 @@ public final class Lies {
             while (next < log.next()) {
                 for (byte[] record : log.read(next, Log.MAX_APPEND)) {
                     next++;
-                    Lie lie = Lie.parse(java.util.Arrays.copyOfRange(record, Hash.SIZE, record.length));
+                    Equivocation lie =
+                            Equivocation.parse(java.util.Arrays.copyOfRange(record, Hash.SIZE, record.length));
                     Key liar = new Key(Hash.of(java.util.Arrays.copyOf(record, Hash.SIZE)));
                     known.put(place(lie), new Proven(liar, lie));
                 }
@@ -44,13 +45,13 @@ public final class Lies {
         }
     }
 
-    private static Place place(Lie lie) {
+    private static Place place(Equivocation lie) {
         return new Place(lie.epoch(), lie.evidence().first().signer());
     }
 
     /// @return whether it is the first one against that validator in that epoch
     public synchronized boolean add(Validators validators, Evidence evidence) {
-        var lie = new Lie(validators.epoch(), evidence);
+        var lie = new Equivocation(validators.epoch(), evidence);
         Key liar = validators.keys().get(evidence.first().signer());
         if (known.size() >= MAX || known.putIfAbsent(place(lie), new Proven(liar, lie)) != null) {
             return false;

@@ -78,11 +78,11 @@ public final class Exchange {
     }
 
     /// As much of it as a message has.
-    public List<Told> tell(Collection<PeerId> authors, long now) {
-        List<Told> told = new ArrayList<>();
+    public List<UnverifiedRecord> tell(Collection<PeerId> authors, long now) {
+        List<UnverifiedRecord> told = new ArrayList<>();
         int size = 0;
         for (PeerId author : authors) {
-            Told one = records.tell(author, now).orElse(null);
+            UnverifiedRecord one = records.tell(author, now).orElse(null);
             if (one != null && size + one.envelope().length <= MAX_GIVEN) {
                 size += one.envelope().length;
                 told.add(one);

@@ -72,7 +72,7 @@ public final class LatentRecords {
 
     /// @param from who tells it, a member
     /// @param clock this node's, in milliseconds since 1970
-    public Outcome offer(Told told, PeerId from, long now, long clock) {
+    public Outcome offer(UnverifiedRecord told, PeerId from, long now, long clock) {
         PeerId author = told.author();
         Kept before = kept.get(author);
         boolean same = before != null && Arrays.equals(before.said.envelope(), told.envelope());
@@ -158,7 +158,7 @@ public final class LatentRecords {
         return tampered(kind, told.author(), why, told);
     }
 
-    private Outcome forged(Told told, PeerId from, long now) {
+    private Outcome forged(UnverifiedRecord told, PeerId from, long now) {
         count(from, now);
         byte[] envelope = told.envelope();
         return new Outcome.Tampered(new Evidence(
@@ -195,9 +195,9 @@ public final class LatentRecords {
     }
 
     /// As it is told to others; empty if there is none.
-    public Optional<Told> tell(PeerId author, long now) {
+    public Optional<UnverifiedRecord> tell(PeerId author, long now) {
         return Optional.ofNullable(kept.get(author))
-                .map(one -> new Told(author, one.said.envelope(), (int) ((one.until - now) / SECOND)))
+                .map(one -> new UnverifiedRecord(author, one.said.envelope(), (int) ((one.until - now) / SECOND)))
                 .filter(told -> told.life() > 0);
     }
 

@@ -20,7 +20,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 public record Message(
         byte[] sums,
         Map<PeerId, Long> versions,
-        List<Told> records,
+        List<UnverifiedRecord> records,
         List<PeerId> wanted,
         List<String> services,
         boolean wantsDigest,
@@ -32,12 +32,16 @@ public record Message(
 
     /// One that is not about a digest.
     public Message(
-            byte[] sums, Map<PeerId, Long> versions, List<Told> records, List<PeerId> wanted, List<String> services) {
+            byte[] sums,
+            Map<PeerId, Long> versions,
+            List<UnverifiedRecord> records,
+            List<PeerId> wanted,
+            List<String> services) {
         this(sums, versions, records, wanted, services, false, new byte[0]);
     }
 
     /// News.
-    public static Message of(List<Told> records) {
+    public static Message of(List<UnverifiedRecord> records) {
         return new Message(new byte[0], Map.of(), records, List.of(), List.of());
     }
 
@@ -85,7 +89,7 @@ public record Message(
     public static Message parse(byte[] bytes) {
         byte[] sums = new byte[0];
         Map<PeerId, Long> versions = new LinkedHashMap<>();
-        List<Told> records = new ArrayList<>();
+        List<UnverifiedRecord> records = new ArrayList<>();
         List<PeerId> wanted = new ArrayList<>();
         List<String> services = new ArrayList<>();
         boolean wantsDigest = false;
@@ -124,7 +128,7 @@ public record Message(
         }
     }
 
-    private static Told told(ProtoReader in) {
+    private static UnverifiedRecord told(ProtoReader in) {
         PeerId author = null;
         byte[] envelope = {};
         long life = 0;
@@ -136,7 +140,7 @@ public record Message(
                 default -> {}
             }
         }
-        return new Told(known(author), envelope, (int) life);
+        return new UnverifiedRecord(known(author), envelope, (int) life);
     }
 
     private static PeerId known(PeerId author) {

@@ -24,8 +24,8 @@ public record SignedRecord(PeerId author, byte[] envelope, long version, LatentR
     }
 
     /// As its author tells it.
-    public Told told() {
-        return new Told(author, envelope, (int) (LatentRecords.TTL / LatentRecords.SECOND));
+    public UnverifiedRecord told() {
+        return new UnverifiedRecord(author, envelope, (int) (LatentRecords.TTL / LatentRecords.SECOND));
     }
 
     /// Of one member: the higher number; of one number the lower bytes, on all nodes alike.

@@ -13,7 +13,7 @@ public final class SystemKeys {
     /// Followed by a key prefix: who may read and write below it.
     public static final String RULES = MARK + "a";
 
-    /// Followed by a lock's name and a session: see [Contest].
+    /// Followed by a lock's name and a session: see [Election].
     public static final String LOCKS = MARK + "l";
 
     /// Followed by a peer id: an operator keeps that node out of the group.

@@ -78,7 +78,8 @@ class LatentMessagesTest {
                         "record",
                         record,
                         "news",
-                        Message.of(List.of(new Told(author, envelope, 300))).toBytes(),
+                        Message.of(List.of(new UnverifiedRecord(author, envelope, 300)))
+                                .toBytes(),
                         "versions",
                         new Message(new byte[0], Map.of(author, Sums.hash(envelope)), List.of(), List.of(), List.of())
                                 .toBytes()));

@@ -80,7 +80,8 @@ class LatentRecordsTest {
         offer(2, record(1));
         List<SignedRecord> before = records.all();
         PeerId forger = peer(5);
-        var inAnothersName = new Told(peer(1), signed(forger, record(99)).envelope(), 300);
+        var inAnothersName =
+                new UnverifiedRecord(peer(1), signed(forger, record(99)).envelope(), 300);
         var ofAStranger = told(peer(1000), record(1));
         int told = 0;
         for (int i = 0; i < 1_000_000; i++) {
@@ -94,7 +95,7 @@ class LatentRecordsTest {
 
     @Test
     void of_what_is_too_long_for_a_record_only_the_hash_is_kept() {
-        var endless = new Told(peer(1), new byte[1 << 20], 300);
+        var endless = new UnverifiedRecord(peer(1), new byte[1 << 20], 300);
         Outcome outcome = records.offer(endless, FROM, 0, CLOCK);
         assertTampered(outcome, Kind.SIGNATURE, FROM);
         assertThat(((Outcome.Tampered) outcome).evidence().said())
@@ -135,11 +136,12 @@ class LatentRecordsTest {
             now += 7_000;
             assertThat(now).isLessThanOrEqualTo(LatentRecords.TTL + 7_000);
             records.refresh(Set.of(), now);
-            for (Told told : records.tell(peer(1), now).stream().toList()) {
+            for (UnverifiedRecord told : records.tell(peer(1), now).stream().toList()) {
                 other.offer(told, FROM, now, CLOCK);
             }
             other.refresh(Set.of(), now + 3_000);
-            for (Told told : other.tell(peer(1), now + 3_000).stream().toList()) {
+            for (UnverifiedRecord told :
+                    other.tell(peer(1), now + 3_000).stream().toList()) {
                 records.offer(told, FROM, now + 3_000, CLOCK);
             }
         }
@@ -165,9 +167,10 @@ class LatentRecordsTest {
     void who_passes_on_a_forged_signature_or_no_record_is_told() {
         byte[] forged = signed(peer(1), record(1)).envelope();
         forged[forged.length - 1]++;
-        assertTampered(records.offer(new Told(peer(1), forged, 300), FROM, 0, CLOCK), Kind.SIGNATURE, FROM);
+        assertTampered(records.offer(new UnverifiedRecord(peer(1), forged, 300), FROM, 0, CLOCK), Kind.SIGNATURE, FROM);
         byte[] noRecord = new Signers(peer(1)).seal(SignedRecord.DOMAIN, new byte[0], new byte[] {1});
-        assertTampered(records.offer(new Told(peer(1), noRecord, 300), FROM, 0, CLOCK), Kind.SIGNATURE, FROM);
+        assertTampered(
+                records.offer(new UnverifiedRecord(peer(1), noRecord, 300), FROM, 0, CLOCK), Kind.SIGNATURE, FROM);
         assertThat(records.get(peer(1))).isEmpty();
     }
 

@@ -44,8 +44,8 @@ class LatentSpreadTest {
             take(List.of(Samples.told(id, record)), this, 0);
         }
 
-        void take(List<Told> told, Node from, int hops) {
-            for (Told one : told) {
+        void take(List<UnverifiedRecord> told, Node from, int hops) {
+            for (UnverifiedRecord one : told) {
                 switch (records.offer(one, from.id, simulation.nowMillis(), CLOCK + simulation.nowMillis())) {
                     case Outcome.News news -> {
                         taken.add(hops);

@@ -46,11 +46,11 @@ public final class Samples {
         return SignedRecord.sign(record, new Signers(author));
     }
 
-    static Told told(PeerId author, LatentRecord record) {
+    static UnverifiedRecord told(PeerId author, LatentRecord record) {
         return told(signed(author, record));
     }
 
-    static Told told(SignedRecord signed) {
-        return new Told(signed.author(), signed.envelope(), LIFE);
+    static UnverifiedRecord told(SignedRecord signed) {
+        return new UnverifiedRecord(signed.author(), signed.envelope(), LIFE);
     }
 }

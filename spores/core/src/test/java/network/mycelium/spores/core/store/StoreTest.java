@@ -162,7 +162,7 @@ class StoreTest {
 
     @Test
     void the_first_in_the_row_holds_a_lock_and_tokens_grow() {
-        var lock = new Contest("lock/x");
+        var lock = new Election("lock/x");
         long other = open(5_000);
         store.apply(new Commit(session, 1, 1, lock.join(session, new byte[1])));
         store.apply(new Commit(other, 1, 1, lock.join(other, new byte[2])));

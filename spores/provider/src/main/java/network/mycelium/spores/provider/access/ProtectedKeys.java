@@ -7,7 +7,7 @@ import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.core.store.Command.Commit;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.provider.fence.FenceKeys;
 
@@ -50,7 +50,7 @@ public final class ProtectedKeys {
             return false;
         }
         if (key.startsWith(SystemKeys.LOCKS)) {
-            return Contest.belongsTo(key, session) && !(write instanceof Put put && !put.bound());
+            return Election.belongsTo(key, session) && !(write instanceof Put put && !put.bound());
         }
         return key.startsWith(SystemKeys.EXPIRY)
                 && !AccessRules.isOperatorsOnly(range)

@@ -18,7 +18,7 @@ import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Outcome;
 import network.mycelium.spores.Watch;
 import network.mycelium.spores.core.store.Command.Advance;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.Expiry;
 import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
@@ -152,7 +152,7 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
 
     @Override
     public Optional<KeyValue> holder(String name) throws CoordinationException {
-        return new Pages(this, false).queue(new Contest(name)).keys().stream().findFirst();
+        return new Pages(this, false).queue(new Election(name)).keys().stream().findFirst();
     }
 
     @Override

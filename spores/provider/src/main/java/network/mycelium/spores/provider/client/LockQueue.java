@@ -10,17 +10,17 @@ import network.mycelium.spores.Lock;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction.Outcome;
 import network.mycelium.spores.Watch;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 
 /// How a session gets a lock: it joins the row, and waits until the one before it has gone. So each change wakes
 /// one node alone.
 final class LockQueue {
     private final RenewedSession session;
-    private final Contest contest;
+    private final Election contest;
 
     LockQueue(RenewedSession session, String name) {
         this.session = session;
-        this.contest = new Contest(name);
+        this.contest = new Election(name);
     }
 
     /// @param value what others are told of the holder

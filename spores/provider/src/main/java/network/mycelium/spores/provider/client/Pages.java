@@ -12,7 +12,7 @@ import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 
 /// Reads a range that may not fit into one answer. Later pages may be of later revisions.
 ///
@@ -48,7 +48,7 @@ public record Pages(Coordination keys, boolean stale) {
     }
 
     /// The sessions that hold a lock or wait for it, the holder first.
-    public View queue(Contest lock) throws CoordinationException {
+    public View queue(Election lock) throws CoordinationException {
         List<View> parts = new ArrayList<>();
         for (Range range : lock.ranges()) {
             parts.add(read(range, Integer.MAX_VALUE, lock::isQueued));

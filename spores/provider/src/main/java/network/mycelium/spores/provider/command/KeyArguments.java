@@ -7,7 +7,7 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.SystemKeys;
 
 /// Parses what the commands on keys have in common.
@@ -61,6 +61,6 @@ final class KeyArguments {
 
     /// Whether a key only mirrors a place in a lock's queue. Commands show those as locks.
     static boolean isLock(KeyValue key) {
-        return Contest.belongsTo(key.key(), key.session());
+        return Election.belongsTo(key.key(), key.session());
     }
 }

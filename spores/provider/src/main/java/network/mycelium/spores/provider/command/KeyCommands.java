@@ -29,7 +29,7 @@ import network.mycelium.spores.Event;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Watch;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.Expiry;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.provider.access.CallerRights;
@@ -168,7 +168,7 @@ public final class KeyCommands implements CommandGroup {
                         : keys.read(range, 0).revision());
         while (left > 0) {
             List<Event> events = watch.next(POLL).stream()
-                    .filter(event -> !Contest.isMirror(event.key()))
+                    .filter(event -> !Election.isMirror(event.key()))
                     .limit(left)
                     .toList();
             // A rule that was added meanwhile ends the watch.

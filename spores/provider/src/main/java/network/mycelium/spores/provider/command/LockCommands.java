@@ -27,7 +27,7 @@ import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Lock;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Session;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.provider.access.CallerRights;
 import network.mycelium.spores.provider.client.Pages;
@@ -85,9 +85,9 @@ public final class LockCommands implements CommandGroup {
         caller.read(range, false);
         var pages = new Pages(caller.keys(), false);
         Table table = Table.of("lock", "state", "token", "session", "value");
-        for (Contest lock : pages.all(range).stream()
+        for (Election lock : pages.all(range).stream()
                 .filter(KeyArguments::isLock)
-                .map(Contest::of)
+                .map(Election::of)
                 .distinct()
                 .toList()) {
             String state = "holds";
@@ -109,7 +109,7 @@ public final class LockCommands implements CommandGroup {
         String name = KeyArguments.key(a.word(0));
         Duration wait = Duration.ofSeconds(KeyArguments.atLeast(a, "--wait", 0, 60));
         byte[] value = a.option("--value", "a command").getBytes(UTF_8);
-        caller.run(new Contest(name).join(1, value));
+        caller.run(new Election(name).join(1, value));
         try (Session session = caller.keys().open(LIFE)) {
             Lock lock = session.lock(name, value, wait);
             if (a.has("--heartbeat")) {

@@ -9,7 +9,7 @@ import network.mycelium.spores.Coordination;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.Range;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.provider.access.CallerRights;
 import network.mycelium.spores.provider.client.GroupAdmin;
 import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
@@ -81,7 +81,7 @@ public final class PrimarySource implements SporeSource {
     }
 
     private static List<Statement> about(String name, CallerRights caller, Pages pages) throws CoordinationException {
-        var lock = new Contest(name);
+        var lock = new Election(name);
         caller.read(Range.of(name), pages.stale());
         caller.read(lock.ranges().getFirst(), pages.stale());
         List<Statement> all = new ArrayList<>();

@@ -13,20 +13,20 @@ import network.mycelium.spores.Range;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.provider.raft.Peers;
-import network.mycelium.spores.provider.surroundings.Surroundings;
-import network.mycelium.spores.provider.surroundings.Surroundings.Neighbour;
+import network.mycelium.spores.provider.surroundings.ClusterView;
+import network.mycelium.spores.provider.surroundings.ClusterView.Neighbour;
 
 /// The nodes that the leader may choose as voters. One thread at a time.
 final class Candidates {
     /// A node that was found cloned is not chosen for so long: outside of the group its copy cannot be seen.
     private static final long QUARANTINE_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-    private final Surroundings network;
+    private final ClusterView network;
 
     /// When each node was last found cloned, by peer id.
     private final Map<String, Long> cloned = new HashMap<>();
 
-    Candidates(Surroundings network) {
+    Candidates(ClusterView network) {
         this.network = network;
     }
 

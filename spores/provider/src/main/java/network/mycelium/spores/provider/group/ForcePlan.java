@@ -10,9 +10,9 @@ import network.mycelium.spores.provider.backup.Backup;
 import network.mycelium.spores.provider.group.GroupLogs.Journal;
 import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.raft.Peers;
+import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.Reports;
-import network.mycelium.spores.provider.surroundings.Surroundings;
 
 /// How a group without a majority would continue, and what that may lose.
 ///
@@ -25,7 +25,7 @@ public record ForcePlan(Founding founding, Supplier<String> preview) {
 
     /// @param store what this node's journal holds
     /// @throws IllegalStateException if there is nothing to force
-    static ForcePlan of(Surroundings network, Journal journal, Group group, Supplier<Store> store) {
+    static ForcePlan of(ClusterView network, Journal journal, Group group, Supplier<Store> store) {
         Reports reports = Reports.of(network, journal.group());
         if (group.status().leads() || reports.leader().isPresent()) {
             throw new IllegalStateException(
@@ -50,7 +50,7 @@ public record ForcePlan(Founding founding, Supplier<String> preview) {
                         "When they return, they save their keys in state/spores/ and join the new group."));
     }
 
-    private static String voters(Surroundings network, Configuration known, Duration silence) {
+    private static String voters(ClusterView network, Configuration known, Duration silence) {
         List<String> silent = LostMajority.silent(known, network);
         String voters = known.voters().isEmpty()
                 ? "It does not know the voters."
@@ -62,7 +62,7 @@ public record ForcePlan(Founding founding, Supplier<String> preview) {
         return "This node has heard no leader for %d s. %s".formatted(silence.toSeconds(), voters);
     }
 
-    private static String data(Surroundings network, Reports.Survivor heir, Optional<Store> store) {
+    private static String data(ClusterView network, Reports.Survivor heir, Optional<Store> store) {
         if (heir.last().index() == 0) {
             return "No reachable node has data of the group. The new group begins with no keys.";
         }

@@ -21,11 +21,11 @@ import network.mycelium.spores.provider.group.GroupLogs.Journal;
 import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
+import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
 import network.mycelium.spores.provider.surroundings.Reports;
-import network.mycelium.spores.provider.surroundings.Surroundings;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
 
@@ -47,7 +47,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
 
     private record Member(Journal journal, String name, Group group) {}
 
-    private final Surroundings network;
+    private final ClusterView network;
     private final GroupLogs logs;
     private final Succession succession;
     private final Candidates candidates;
@@ -62,7 +62,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     /// @param patience without a leader for so long, a member asks itself whether it still belongs to the group
     /// @param clock milliseconds that only grow
     GroupKeeper(
-            Surroundings network,
+            ClusterView network,
             GroupLogs logs,
             Members members,
             Membership membership,
@@ -350,7 +350,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     public void close() {
         Member own = member;
         if (own != null) {
-            Farewell.say(own.group(), own.name());
+            GracefulLeave.say(own.group(), own.name());
         }
         stop();
     }

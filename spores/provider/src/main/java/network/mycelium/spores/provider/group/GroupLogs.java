@@ -23,7 +23,7 @@ import network.mycelium.spores.provider.backup.SavedKeys;
 import network.mycelium.spores.provider.raft.JournalWriter;
 import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.StateMachine;
-import network.mycelium.spores.provider.surroundings.Surroundings;
+import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.Stores;
@@ -45,7 +45,7 @@ final class GroupLogs {
         }
 
         /// This node's name in the group: see [network.mycelium.spores.provider.raft.Peers].
-        String member(Surroundings network) {
+        String member(ClusterView network) {
             return network.self() + "#" + mark;
         }
 

@@ -3,15 +3,15 @@ package network.mycelium.spores.provider.group;
 import java.util.List;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.provider.raft.Peers;
-import network.mycelium.spores.provider.surroundings.Surroundings;
-import network.mycelium.spores.provider.surroundings.Surroundings.Neighbour;
+import network.mycelium.spores.provider.surroundings.ClusterView;
+import network.mycelium.spores.provider.surroundings.ClusterView.Neighbour;
 
 /// What people are told of a group without a leader.
 final class LostMajority {
     private LostMajority() {}
 
     /// The names of the voters that are not heard.
-    static List<String> silent(Configuration group, Surroundings network) {
+    static List<String> silent(Configuration group, ClusterView network) {
         List<String> here = network.neighbours().stream().map(Neighbour::peer).toList();
         return group.voters().stream()
                 .map(Peers::node)
@@ -21,7 +21,7 @@ final class LostMajority {
                 .toList();
     }
 
-    static String told(Configuration group, Surroundings network) {
+    static String told(Configuration group, ClusterView network) {
         List<String> silent = silent(group, network);
         int voters = group.voters().size();
         return "it has no majority, so it writes nothing: %d of %d members must answer%s. %s"

@@ -25,7 +25,7 @@ import network.mycelium.spores.provider.raft.KeyReaper;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
-import network.mycelium.spores.provider.surroundings.NetworkSurroundings;
+import network.mycelium.spores.provider.surroundings.NetworkClusterView;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.Stores;
@@ -53,7 +53,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
 
     private final Host host;
     private final Statements statements;
-    private final NetworkSurroundings network;
+    private final NetworkClusterView network;
     private final GroupKeeper keeper;
     private final Duration lost;
     private final Thread thread;
@@ -78,7 +78,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         this.host = host;
         this.statements = statements;
         this.network =
-                new NetworkSurroundings(host.id(), identity, charters, statements, director, config.place_label());
+                new NetworkClusterView(host.id(), identity, charters, statements, director, config.place_label());
         int grace = Math.clamp(config.grace_seconds(), 1, SporesConfig.MAX_GRACE);
         this.lost = Duration.ofSeconds(Math.clamp(config.lost_seconds(), 1, SporesConfig.MAX_GRACE));
         this.keeper = new GroupKeeper(

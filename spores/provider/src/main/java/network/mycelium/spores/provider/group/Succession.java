@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import network.mycelium.spores.core.raft.DurableState;
 import network.mycelium.spores.provider.group.GroupLogs.Journal;
+import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.Reports;
-import network.mycelium.spores.provider.surroundings.Surroundings;
 import network.mycelium.storage.StorageException;
 
 /// With which journal this node takes part in a group: its own one there, that of an older group of which it is the
@@ -17,10 +17,10 @@ import network.mycelium.storage.StorageException;
 final class Succession {
     private static final Logger LOG = System.getLogger(Succession.class.getName());
 
-    private final Surroundings network;
+    private final ClusterView network;
     private final GroupLogs logs;
 
-    Succession(Surroundings network, GroupLogs logs) {
+    Succession(ClusterView network, GroupLogs logs) {
         this.network = network;
         this.logs = logs;
     }

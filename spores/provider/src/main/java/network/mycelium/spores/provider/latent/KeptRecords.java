@@ -21,7 +21,7 @@ import network.mycelium.spores.core.latent.Exchange;
 import network.mycelium.spores.core.latent.LatentRecords;
 import network.mycelium.spores.core.latent.Outcome;
 import network.mycelium.spores.core.latent.SignedRecord;
-import network.mycelium.spores.core.latent.Told;
+import network.mycelium.spores.core.latent.UnverifiedRecord;
 
 /// The records that this node keeps, and who was caught telling what cannot be. Safe from any thread.
 public final class KeptRecords {
@@ -72,9 +72,9 @@ public final class KeptRecords {
     }
 
     /// @return how many were new
-    synchronized int take(Collection<Told> told, PeerId from) {
+    synchronized int take(Collection<UnverifiedRecord> told, PeerId from) {
         List<Change> news = new ArrayList<>();
-        for (Told one : told) {
+        for (UnverifiedRecord one : told) {
             switch (records.offer(one, from, now(), clock())) {
                 case Outcome.News(SignedRecord record) -> {
                     news.add(new Change(record.author(), Optional.of(record), from));

@@ -22,7 +22,7 @@ import network.mycelium.spores.core.latent.Digest;
 import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.core.latent.Spread;
-import network.mycelium.spores.core.latent.Told;
+import network.mycelium.spores.core.latent.UnverifiedRecord;
 
 /// Latent records on their way: news to three neighbours, and comparisons, each on a stream of its own. Safe
 /// from any thread.
@@ -42,7 +42,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     /// What a home answered.
     ///
     /// @param homes further ones; none if they were not asked for
-    record Answer(List<Told> records, List<Digest.Entry> homes) {}
+    record Answer(List<UnverifiedRecord> records, List<Digest.Entry> homes) {}
 
     private final Host host;
     private final Envelopes envelopes;
@@ -111,7 +111,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
 
     private void send(PeerId to, Set<PeerId> authors) {
         try {
-            List<Told> told = records.exchange(exchange -> exchange.tell(authors, KeptRecords.now()));
+            List<UnverifiedRecord> told = records.exchange(exchange -> exchange.tell(authors, KeptRecords.now()));
             Stream stream = open(to);
             try (stream) {
                 Delimited.write(stream, Message.of(told).toBytes());

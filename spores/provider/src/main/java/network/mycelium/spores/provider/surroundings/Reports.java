@@ -18,7 +18,7 @@ public record Reports(List<Told> all) {
     public record Told(String peer, String member, MemberReport report) {}
 
     /// @param group see [Founding#group]
-    public static Reports of(Surroundings network, String group) {
+    public static Reports of(ClusterView network, String group) {
         return new Reports(network.neighbours().stream()
                 .flatMap(one -> one
                         .report()

@@ -24,7 +24,7 @@ import network.mycelium.spores.core.store.Command.Close;
 import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Command.Elapsed;
 import network.mycelium.spores.core.store.Command.Open;
-import network.mycelium.spores.core.store.Contest;
+import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.Expiry;
 import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.core.store.Result.Reason;
@@ -195,7 +195,7 @@ class ServerTest {
                 Transaction.of(Put.text("db/a", "1")),
                 Transaction.when(new Unchanged("a", 1)).otherwise(new Delete(Range.prefix("d"))),
                 Transaction.of(Expiry.of("db/a", Instant.EPOCH)),
-                new Contest("db").join(member, new byte[0]))) {
+                new Election("db").join(member, new byte[0]))) {
             assertThat(refused(commit(MEMBER, member, write))).isEqualTo(Kind.DENIED);
         }
         assertThat(commit(MEMBER, member, Transaction.of(Put.text("app/a", "1"), Expiry.of("app/a", Instant.EPOCH))))
@@ -206,7 +206,7 @@ class ServerTest {
     void a_member_touches_neither_the_managers_nor_the_lock_of_another() throws Exception {
         long member = open(MEMBER);
         long other = open(OTHER);
-        var lock = new Contest("jobs");
+        var lock = new Election("jobs");
         assertThat(commit(OTHER, other, lock.join(other, new byte[0]))).isInstanceOf(Changed.class);
         for (Transaction write : List.of(
                 Transaction.of(new Delete(Range.prefix("managers/"))),

@@ -26,9 +26,9 @@ import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.provider.backup.SavedKeys;
 import network.mycelium.spores.provider.raft.Group;
+import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
-import network.mycelium.spores.provider.surroundings.Surroundings;
 import network.mycelium.storage.provider.stores.TestStores;
 import network.mycelium.testing.Seeds;
 
@@ -55,7 +55,7 @@ final class TestNodes implements AutoCloseable {
         this.folder = folder;
     }
 
-    final class Node implements Surroundings {
+    final class Node implements ClusterView {
         final int number;
         final PeerId id;
         private final MemoryHost host;

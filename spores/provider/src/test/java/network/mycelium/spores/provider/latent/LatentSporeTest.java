@@ -23,7 +23,7 @@ import network.mycelium.spores.core.latent.LatentRecord;
 import network.mycelium.spores.core.latent.LatentRecord.Opinion;
 import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
-import network.mycelium.spores.core.latent.Told;
+import network.mycelium.spores.core.latent.UnverifiedRecord;
 import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Outcome;
 import network.mycelium.trust.Standing;
@@ -109,7 +109,7 @@ class LatentSporeTest {
         tell(
                 liar,
                 witness,
-                Delimited.frame(Message.of(List.of(new Told(victim.host.id(), forged, 300)))
+                Delimited.frame(Message.of(List.of(new UnverifiedRecord(victim.host.id(), forged, 300)))
                         .toBytes()));
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(witness.spore.records().evidence())

@@ -40,7 +40,7 @@ import network.mycelium.identity.core.wire.Key;
 /// nothing depends on what it saw before a crash.
 ///
 /// Threading: [#work] comes from one thread at a time; [#changed] from any.
-public final class Clerk {
+public final class ProposalSubmitter {
     /// So long each validator leaves it to the one before it to propose something.
     private static final long TURN_MILLIS = 2_000;
     /// A statement to which this node objects gets a no after that: the node may not know the newest charter yet.
@@ -48,11 +48,11 @@ public final class Clerk {
 
     private static final int MAX_DONE = 10_000;
     private static final Set<Code> HOPELESS = Set.of(Code.INVALID, Code.OUTRANKED, Code.REFUSED);
-    private static final Logger LOG = System.getLogger(Clerk.class.getName());
+    private static final Logger LOG = System.getLogger(ProposalSubmitter.class.getName());
 
     private final Key self;
     private final Quorum quorum;
-    private final Judge judge;
+    private final VotePolicy judge;
     private final Function<Operation, CompletableFuture<Outcome>> requests;
     private final LongSupplier millis;
     private final ConcurrentLinkedQueue<Document<Statement>> accepted = new ConcurrentLinkedQueue<>();
@@ -74,10 +74,10 @@ public final class Clerk {
 
     /// @param requests asks the validators for something
     /// @param millis a clock that only grows
-    public Clerk(
+    public ProposalSubmitter(
             Key self,
             Quorum quorum,
-            Judge judge,
+            VotePolicy judge,
             Function<Operation, CompletableFuture<Outcome>> requests,
             LongSupplier millis) {
         this.self = self;

@@ -14,10 +14,10 @@ import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
-import network.mycelium.spores.provider.surroundings.Surroundings.Neighbour;
+import network.mycelium.spores.provider.surroundings.ClusterView.Neighbour;
 import org.junit.jupiter.api.Test;
 
-class NetworkSurroundingsTest {
+class NetworkClusterViewTest {
     private static final PeerId PEER = PeerId.ofPublicKey(new byte[36]);
 
     /// A service that gives one answer, whatever it is asked.
@@ -39,7 +39,7 @@ class NetworkSurroundingsTest {
                 List.of(),
                 0,
                 Map.of(MemberReport.NAME, "leads 1-00000000 as 00000000"));
-        return new NetworkSurroundings(
+        return new NetworkClusterView(
                         PEER,
                         answering(NetworkIdentity.class, Optional.of(member)),
                         null,

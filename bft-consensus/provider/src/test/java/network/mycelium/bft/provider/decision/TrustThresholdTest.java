@@ -10,7 +10,7 @@ import network.mycelium.trust.Standing;
 import network.mycelium.trust.Trust;
 import org.junit.jupiter.api.Test;
 
-class RelianceTest {
+class TrustThresholdTest {
     private static final PeerId SELF = PeerId.ofPublicKey(new byte[] {1});
     private static final PeerId GOOD = PeerId.ofPublicKey(new byte[] {2});
     private static final PeerId NEW = PeerId.ofPublicKey(new byte[] {3});
@@ -21,7 +21,7 @@ class RelianceTest {
 
     @Test
     void an_operator_needs_the_trust_that_the_settings_ask_for() {
-        var half = new Reliance(SELF, 0.5, () -> Optional.of(TRUST));
+        var half = new TrustThreshold(SELF, 0.5, () -> Optional.of(TRUST));
         assertThat(half.test(GOOD)).isTrue();
         assertThat(half.test(NEW)).isFalse();
         assertThat(half.test(SELF)).isTrue();
@@ -29,7 +29,7 @@ class RelianceTest {
 
     @Test
     void without_the_component_nobody_is_known_and_without_the_setting_nobody_need_be() {
-        assertThat(new Reliance(SELF, 0.5, Optional::empty).test(GOOD)).isFalse();
-        assertThat(new Reliance(SELF, 0, Optional::empty).test(NEW)).isTrue();
+        assertThat(new TrustThreshold(SELF, 0.5, Optional::empty).test(GOOD)).isFalse();
+        assertThat(new TrustThreshold(SELF, 0, Optional::empty).test(NEW)).isTrue();
     }
 }

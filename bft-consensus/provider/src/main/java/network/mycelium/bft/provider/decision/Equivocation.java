@@ -14,7 +14,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// of an exclusion.
 ///
 /// @param epoch by the hash of its charter
-public record Lie(Hash epoch, Evidence evidence) {
+public record Equivocation(Hash epoch, Evidence evidence) {
     public byte[] toBytes() {
         return new ProtoWriter()
                 .bytes(1, epoch.bytes())
@@ -23,7 +23,7 @@ public record Lie(Hash epoch, Evidence evidence) {
     }
 
     /// @throws IllegalArgumentException if it is none
-    public static Lie parse(byte[] bytes) {
+    public static Equivocation parse(byte[] bytes) {
         Hash epoch = null;
         Evidence evidence = null;
         var in = new ProtoReader(bytes);
@@ -37,7 +37,7 @@ public record Lie(Hash epoch, Evidence evidence) {
         if (epoch == null || evidence == null) {
             throw new IllegalArgumentException("it lacks the epoch or the votes");
         }
-        return new Lie(epoch, evidence);
+        return new Equivocation(epoch, evidence);
     }
 
     /// Whether this key signed both votes as a validator of that epoch.

@@ -19,15 +19,15 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import org.junit.jupiter.api.Test;
 
-class JudgeTest {
+class VotePolicyTest {
     private static final Validators FOUR = Votes.validators(4);
     private static final Key OPERATOR = FOUR.keys().get(0);
     private static final Key LIAR = FOUR.keys().get(2);
-    private static final Lie LIE = new Lie(
+    private static final Equivocation LIE = new Equivocation(
             Votes.EPOCH,
             new Evidence(Votes.vote(2, new Subject(Kind.FINALIZE, 7, Votes.BLOCK)), Votes.vote(2, Subject.nullify(7))));
 
-    private static final Judge.Members MEMBERS = new Judge.Members() {
+    private static final VotePolicy.Members MEMBERS = new VotePolicy.Members() {
         @Override
         public boolean isOperator(String peer) {
             return peer.equals(OPERATOR.peer());
@@ -39,7 +39,7 @@ class JudgeTest {
         }
     };
 
-    private final Judge judge = new Judge(MEMBERS, Votes.signatures(0), true, List.of("publisher"));
+    private final VotePolicy judge = new VotePolicy(MEMBERS, Votes.signatures(0), true, List.of("publisher"));
 
     private static Open open(Key author, String kind, String key, byte[] body) {
         return open(author, false, kind, key, body);
@@ -60,7 +60,7 @@ class JudgeTest {
         return judge.judge(open, List.of(signers), List.of(FOUR));
     }
 
-    private static Open exclusion(Key accused, Lie lie) {
+    private static Open exclusion(Key accused, Equivocation lie) {
         return open(LIAR, "exclusion", accused.peer(), new Exclusion("it lied", lie.toBytes(), false).toBytes());
     }
 
@@ -97,11 +97,13 @@ class JudgeTest {
         assertThat(judge(exclusion(OPERATOR, LIE))).isEmpty();
         var forged = new Evidence(
                 LIE.evidence().first(), new network.mycelium.bft.core.vote.Vote(Subject.nullify(7), 2, new byte[64]));
-        assertThat(judge(exclusion(LIAR, new Lie(Votes.EPOCH, forged)))).isEmpty();
-        assertThat(judge(exclusion(LIAR, new Lie(Votes.BLOCK, LIE.evidence())))).isEmpty();
+        assertThat(judge(exclusion(LIAR, new Equivocation(Votes.EPOCH, forged))))
+                .isEmpty();
+        assertThat(judge(exclusion(LIAR, new Equivocation(Votes.BLOCK, LIE.evidence()))))
+                .isEmpty();
         assertThat(judge(open(LIAR, "exclusion", LIAR.peer(), new byte[] {1, 2, 3})))
                 .isEmpty();
-        var quiet = new Judge(MEMBERS, Votes.signatures(0), false, List.of());
+        var quiet = new VotePolicy(MEMBERS, Votes.signatures(0), false, List.of());
         assertThat(quiet.judge(exclusion(LIAR, LIE), List.of(), List.of(FOUR))).isEmpty();
     }
 }

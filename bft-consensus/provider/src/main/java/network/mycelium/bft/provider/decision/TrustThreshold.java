@@ -11,7 +11,7 @@ import network.mycelium.trust.Trust;
 ///
 /// @param least the lower bound of trust that an operator needs; 0 for none
 /// @param trust empty while the component is not loaded
-public record Reliance(PeerId self, double least, Supplier<Optional<Trust>> trust) implements Predicate<PeerId> {
+public record TrustThreshold(PeerId self, double least, Supplier<Optional<Trust>> trust) implements Predicate<PeerId> {
     @Override
     public boolean test(PeerId operator) {
         return least <= 0

@@ -12,10 +12,10 @@ import network.mycelium.spores.provider.raft.Group;
 
 /// How a member goes in good order, so that the others need not notice that it is silent first. Takes one
 /// second at most, for all may go at once: who does not answer in that time will find out by itself.
-final class Farewell {
+final class GracefulLeave {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private Farewell() {}
+    private GracefulLeave() {}
 
     static void say(Group group, String self) {
         SortedSet<String> voters = group.status().configuration().voters();
@@ -44,7 +44,7 @@ final class Farewell {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            System.getLogger(Farewell.class.getName())
+            System.getLogger(GracefulLeave.class.getName())
                     .log(System.Logger.Level.INFO, "the group was left without a word: {0}", e.getMessage());
         }
     }

@@ -21,7 +21,7 @@ import network.mycelium.identity.core.wire.Key;
 /// 2. An exclusion with the proof of a lie gets a yes.
 /// 3. So does what an operator proposed, where the settings say that for its kind.
 /// 4. All else waits for people.
-public final class Judge {
+public final class VotePolicy {
     private static final int MAX_WORDS = 1_000;
 
     /// Whom a judge asks about members.
@@ -46,7 +46,7 @@ public final class Judge {
 
     /// @param excludesLiars whether the proof of a lie is enough
     /// @param approved kinds to which it says yes where an operator proposes something
-    public Judge(Members members, Signatures signatures, boolean excludesLiars, Collection<String> approved) {
+    public VotePolicy(Members members, Signatures signatures, boolean excludesLiars, Collection<String> approved) {
         this.members = members;
         this.signatures = signatures;
         this.excludesLiars = excludesLiars;
@@ -92,7 +92,7 @@ public final class Judge {
             if (exclusion.lifted() || exclusion.evidence().length == 0) {
                 return false;
             }
-            Lie lie = Lie.parse(exclusion.evidence());
+            Equivocation lie = Equivocation.parse(exclusion.evidence());
             Optional<Key> accused = members.key(statement.register().key());
             return accused.isPresent()
                     && epochs.stream().anyMatch(validators -> lie.convicts(accused.get(), validators, signatures));

@@ -20,10 +20,10 @@ import network.mycelium.node.command.Access;
 
 /// Has a validator excluded that was proved to have lied. Operators are members by the charter: their keyholders must
 /// see to them. One thread at a time.
-public final class Accuser {
+public final class EquivocationReporter {
     private static final long TURN_MILLIS = 2_000;
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
-    private static final Logger LOG = System.getLogger(Accuser.class.getName());
+    private static final Logger LOG = System.getLogger(EquivocationReporter.class.getName());
 
     private final Key self;
     private final Lies lies;
@@ -31,10 +31,10 @@ public final class Accuser {
     private final Statements statements;
     private final MemberDecisions decisions;
     private final LongSupplier millis;
-    private final Map<Lie, Long> seen = new HashMap<>();
+    private final Map<Equivocation, Long> seen = new HashMap<>();
 
     /// @param millis a clock that only grows
-    public Accuser(
+    public EquivocationReporter(
             Key self,
             Lies lies,
             NetworkIdentity identity,

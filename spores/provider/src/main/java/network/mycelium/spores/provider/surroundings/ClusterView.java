@@ -6,7 +6,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.libp2p.PeerId;
 
 /// What the group knows of its network, and says to it. Safe from any thread; nothing here blocks but [#found].
-public interface Surroundings {
+public interface ClusterView {
     /// A node that is heard now.
     ///
     /// @param name for people

@@ -7,4 +7,4 @@ import network.mycelium.libp2p.PeerId;
 /// @param author who is said to have signed it, so that it costs nothing to drop what is of nobody here
 /// @param envelope a signed envelope (libp2p RFC 0002) around the record
 /// @param life for how many seconds it stands if its author is not heard any more
-public record Told(PeerId author, byte[] envelope, int life) {}
+public record UnverifiedRecord(PeerId author, byte[] envelope, int life) {}

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AccuserTest {
+class EquivocationReporterTest {
     private static final Validators FOUR = Votes.validators(4);
     private static final Evidence EVIDENCE =
             new Evidence(Votes.vote(3, new Subject(Kind.FINALIZE, 7, Votes.BLOCK)), Votes.vote(3, Subject.nullify(7)));
@@ -61,7 +61,7 @@ class AccuserTest {
         stores.close();
     }
 
-    private Accuser accuser(int place) {
+    private EquivocationReporter reporter(int place) {
         NetworkIdentity identity = Fakes.of(
                 NetworkIdentity.class,
                 Map.of(
@@ -80,16 +80,16 @@ class AccuserTest {
         Statements statements = Fakes.of(Statements.class, Map.of("proposals", a -> List.of()));
         MemberDecisions decisions = Fakes.of(
                 MemberDecisions.class, Map.of("exclude", Fakes.doing(a -> excluded.add((PeerId) a.getFirst()))));
-        return new Accuser(FOUR.keys().get(place), lies, identity, statements, decisions, () -> millis);
+        return new EquivocationReporter(FOUR.keys().get(place), lies, identity, statements, decisions, () -> millis);
     }
 
     @Test
     void the_next_validator_accuses_at_once_and_the_others_only_if_nobody_did() {
         lies.add(FOUR, EVIDENCE);
-        Accuser last = accuser(2);
+        EquivocationReporter last = reporter(2);
         last.work(FOUR);
         assertThat(excluded).isEmpty();
-        Accuser next = accuser(0);
+        EquivocationReporter next = reporter(0);
         next.work(FOUR);
         next.work(FOUR);
         assertThat(excluded).containsExactly(peer(3));
@@ -102,7 +102,7 @@ class AccuserTest {
     void an_operator_is_left_to_its_keyholders() {
         access = Access.FULL;
         lies.add(FOUR, EVIDENCE);
-        accuser(0).work(FOUR);
+        reporter(0).work(FOUR);
         assertThat(excluded).isEmpty();
     }
 

@@ -16,7 +16,7 @@ import network.mycelium.spores.Transaction.Operation.Put;
 /// [Lock#range], where earlier versions and watchers look for it. Earlier versions also queue there.
 ///
 /// @param name of the lock
-public record Contest(String name) {
+public record Election(String name) {
     private static final String SEPARATOR = "/\0";
 
     private String mirror(long session) {
@@ -49,9 +49,9 @@ public record Contest(String name) {
     }
 
     /// The lock of a place.
-    public static Contest of(KeyValue place) {
+    public static Election of(KeyValue place) {
         int end = place.key().length() - (SEPARATOR + place.session()).length();
-        return new Contest(place.key().substring(SystemKeys.LOCKS.length(), end));
+        return new Election(place.key().substring(SystemKeys.LOCKS.length(), end));
     }
 
     /// Joins the queue at its end. The conditions fail if the session is in it already.

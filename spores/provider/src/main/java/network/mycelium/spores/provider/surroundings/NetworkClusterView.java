@@ -22,14 +22,14 @@ import network.mycelium.node.command.Access;
 ///
 /// @param self this node's peer id
 /// @param placeLabel see [SporesConfig#place_label]
-public record NetworkSurroundings(
+public record NetworkClusterView(
         PeerId self,
         NetworkIdentity identity,
         Charters charters,
         Statements statements,
         Director director,
         String placeLabel)
-        implements Surroundings {
+        implements ClusterView {
     /// A group outlives whoever began it.
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
 
