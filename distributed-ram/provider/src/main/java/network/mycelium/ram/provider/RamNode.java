@@ -35,8 +35,8 @@ import network.mycelium.ram.provider.session.BackupSession;
 import network.mycelium.ram.provider.session.Bonds;
 import network.mycelium.ram.provider.session.Marks;
 import network.mycelium.ram.provider.session.PrimarySession;
+import network.mycelium.ram.provider.session.SessionContext;
 import network.mycelium.ram.provider.session.Side;
-import network.mycelium.ram.provider.session.Surroundings;
 
 /// All sessions of this node. Safe from any thread.
 final class RamNode implements AutoCloseable {
@@ -57,7 +57,7 @@ final class RamNode implements AutoCloseable {
         }
     }
 
-    private final Surroundings node;
+    private final SessionContext node;
     private final Members members;
     private final Relay relay;
     private final Supplier<GuestHost> guests;
@@ -79,7 +79,7 @@ final class RamNode implements AutoCloseable {
             throws IOException {
         this.members = members;
         this.relay = new Relay(host);
-        this.node = new Surroundings(
+        this.node = new SessionContext(
                 host,
                 new Marks(folder.resolve("alone")),
                 new Bonds(folder.resolve("bonds")),

@@ -66,7 +66,7 @@ public final class Engine {
     private final ServiceAddresses addresses;
     private final Map<String, Unpacked> adopted = new ConcurrentHashMap<>();
     private final CompletableFuture<Parts> parts = new CompletableFuture<>();
-    private final Fitness fitness;
+    private final RuntimeProbe runtimeProbe;
     private final Thread opening = Thread.ofVirtual().name("containers-open").unstarted(this::begin);
     private volatile ContainersConfig config;
     private volatile boolean leavesContainers;
@@ -84,7 +84,7 @@ public final class Engine {
         // Images are fetched again, and what runs is of this machine.
         BackupMarks.never(home);
         this.node = host.id().toString();
-        this.fitness = new Fitness(() -> Runtime.probe(home, settings()));
+        this.runtimeProbe = new RuntimeProbe(() -> Runtime.probe(home, settings()));
         this.addresses = ServiceAddresses.of(config.services());
         this.logins = new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"));
         this.identity = identity;
@@ -128,8 +128,8 @@ public final class Engine {
         images.limit(bytes(changed));
         images.allow(policy(changed));
         var _ = parts.thenAccept(this::adapt);
-        if (fitness.problem().isPresent()) {
-            Thread.ofVirtual().name("containers-again").start(fitness::ask);
+        if (runtimeProbe.problem().isPresent()) {
+            Thread.ofVirtual().name("containers-again").start(runtimeProbe::ask);
         }
     }
 
@@ -152,10 +152,10 @@ public final class Engine {
         try {
             Parts open = open();
             if (!open.runtime().found().isEmpty()) {
-                fitness.shown();
+                runtimeProbe.shown();
             }
             parts.complete(open);
-            fitness.askLater().ifPresent(Engine::tell);
+            runtimeProbe.askLater().ifPresent(Engine::tell);
         } catch (UnfitException | RuntimeException | Error e) {
             tell(e.getMessage());
             parts.completeExceptionally(e);
@@ -183,7 +183,7 @@ public final class Engine {
         try {
             runtime = new Runtime(home, settings());
         } catch (RuntimeFault e) {
-            throw new UnfitException(fitness.ask().orElse(e.getMessage()), e);
+            throw new UnfitException(runtimeProbe.ask().orElse(e.getMessage()), e);
         }
         try {
             Set<String> found = new HashSet<>();
@@ -196,7 +196,7 @@ public final class Engine {
             return new Parts(runtime, network);
         } catch (IOException | RuntimeException e) {
             close(runtime);
-            throw new UnfitException(fitness.ask().orElse(e.getMessage()), e);
+            throw new UnfitException(runtimeProbe.ask().orElse(e.getMessage()), e);
         }
     }
 
@@ -222,12 +222,12 @@ public final class Engine {
     public Optional<String> problem() {
         return parts.isCompletedExceptionally()
                 ? Optional.of(String.valueOf(parts.exceptionNow().getMessage()))
-                : fitness.problem();
+                : runtimeProbe.problem();
     }
 
     /// Whether containers run on this machine.
-    public Fitness fitness() {
-        return fitness;
+    public RuntimeProbe runtimeProbe() {
+        return runtimeProbe;
     }
 
     public Images images() {
@@ -324,7 +324,7 @@ public final class Engine {
     /// nothing stays all the same.
     @Deactivate
     public void deactivate() throws InterruptedException {
-        fitness.close();
+        runtimeProbe.close();
         Thread.ofVirtual().name("containers-close").start(this::close).join();
     }
 

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.Container.State;
 import network.mycelium.containers.runtime.health.Checkup;
-import network.mycelium.containers.runtime.health.Vigil;
+import network.mycelium.containers.runtime.health.HealthMonitor;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.Place;
@@ -53,7 +53,7 @@ final class Lifecycle {
     private Now now = new Now(State.ENDED, Condition.UNHEALTHY, -1, "", 0, 0);
 
     private Supervised run;
-    private Thread vigil;
+    private Thread monitor;
     private Thread follower;
     private boolean wanted = true;
     private boolean left;
@@ -133,8 +133,8 @@ final class Lifecycle {
         run = next;
         Condition condition = spec.health().isPresent() ? Condition.STARTING : Condition.HEALTHY;
         change(new Now(State.RUNNING, condition, now.exitCode(), now.fault(), restarts, 0));
-        vigil = spec.health()
-                .map(health -> new Vigil(health, new Checkup(health, commands), found -> found(next, found)))
+        monitor = spec.health()
+                .map(health -> new HealthMonitor(health, new Checkup(health, commands), found -> found(next, found)))
                 .map(each -> Thread.ofVirtual().name("health of " + spec.id()).start(each))
                 .orElse(null);
     }
@@ -189,8 +189,8 @@ final class Lifecycle {
             run = null;
             int code = end == null ? -1 : end.code();
             change(new Now(now.state(), Condition.UNHEALTHY, code, why, now.restarts(), now.outOfMemory()));
-            if (vigil != null) {
-                vigil.interrupt();
+            if (monitor != null) {
+                monitor.interrupt();
             }
         }
         killed(end == null ? 0 : end.killed());
@@ -272,8 +272,8 @@ final class Lifecycle {
         if (follower != null) {
             follower.interrupt();
         }
-        if (vigil != null) {
-            vigil.interrupt();
+        if (monitor != null) {
+            monitor.interrupt();
         }
         notifyAll();
     }

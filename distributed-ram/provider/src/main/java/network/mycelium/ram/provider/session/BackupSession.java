@@ -42,7 +42,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     /// By then the primary has gone on alone, or the guest was started anew: the copy is given up.
     private static final long STALE = 30_000_000;
 
-    private final Surroundings node;
+    private final SessionContext node;
     private final Begin begin;
     private final PeerId primary;
     private final Standby standby;
@@ -61,7 +61,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     private long together = Linux.micros();
 
     /// @param standby is closed with this, unless the guest goes on in it
-    public BackupSession(Surroundings node, Begin begin, PeerId primary, Standby standby) throws IOException {
+    public BackupSession(SessionContext node, Begin begin, PeerId primary, Standby standby) throws IOException {
         this.node = node;
         this.begin = begin;
         this.primary = primary;

@@ -14,12 +14,12 @@ final class GuestFence {
     private static final Logger LOG = System.getLogger(GuestFence.class.getName());
 
     private final String name;
-    private final Surroundings node;
+    private final SessionContext node;
     private final Consumer<Runnable> locked;
     private Fence fence;
 
     /// @param locked runs something with the lock of the session
-    GuestFence(String guest, Surroundings node, Consumer<Runnable> locked) {
+    GuestFence(String guest, SessionContext node, Consumer<Runnable> locked) {
         this.name = "ram/" + guest;
         this.node = node;
         this.locked = locked;

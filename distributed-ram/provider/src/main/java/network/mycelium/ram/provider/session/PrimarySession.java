@@ -31,7 +31,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
 
     private static final String PAUSED = "not protected: paused";
 
-    private final Surroundings node;
+    private final SessionContext node;
     private final Guest guest;
     private final PeerId backup;
     private final Begin begin;
@@ -53,7 +53,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     /// @param begin what the backup was told, or would have been
     /// @param interval between two epochs
     public PrimarySession(
-            Surroundings node, Guest guest, PeerId backup, Begin begin, Duration interval, Replication.Owner owner) {
+            SessionContext node, Guest guest, PeerId backup, Begin begin, Duration interval, Replication.Owner owner) {
         this.node = node;
         this.guest = guest;
         this.backup = backup;

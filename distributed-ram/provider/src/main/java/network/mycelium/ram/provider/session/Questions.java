@@ -22,7 +22,7 @@ final class Questions implements AutoCloseable {
     private static final int MAX = 100;
     private static final int AGAIN_MILLIS = 50;
 
-    private final Surroundings node;
+    private final SessionContext node;
     private final PeerId other;
     private final long session;
     private final Consumer<Answer> answers;
@@ -30,7 +30,7 @@ final class Questions implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    Questions(Surroundings node, PeerId other, long session, Consumer<Answer> answers) {
+    Questions(SessionContext node, PeerId other, long session, Consumer<Answer> answers) {
         this.node = node;
         this.other = other;
         this.session = session;

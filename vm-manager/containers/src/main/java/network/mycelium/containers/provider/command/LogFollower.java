@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.containers.provider.command.Places.Place;
-import network.mycelium.containers.provider.reach.Reach;
-import network.mycelium.containers.provider.reach.Request;
-import network.mycelium.containers.provider.reach.Streams;
+import network.mycelium.containers.provider.remote.Reach;
+import network.mycelium.containers.provider.remote.Request;
+import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.runtime.RuntimeFault;
 
 /// Follows what all containers of a deployment write, also those that begin later: that moved, or are more. For one

@@ -14,9 +14,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import network.mycelium.containers.provider.reach.Reach;
-import network.mycelium.containers.provider.reach.Request;
-import network.mycelium.containers.provider.reach.Streams;
+import network.mycelium.containers.provider.remote.Reach;
+import network.mycelium.containers.provider.remote.Request;
+import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.runtime.RuntimeFault;
 
 /// Reads the logs of several containers at once, line by line.

@@ -19,7 +19,7 @@ import network.mycelium.node.command.Table;
 /// Snapshots of virtual machines, on whatever nodes they are.
 record SnapshotOrders(Director director, Directing directing, Places places, Asking asking) {
     /// Has something done with a virtual machine of a node, as
-    /// [network.mycelium.containers.provider.reach.Reach#order].
+    /// [network.mycelium.containers.provider.remote.Reach#order].
     interface Asking {
         Object order(String node, String deployment, String... order)
                 throws RuntimeFault, IOException, InterruptedException;

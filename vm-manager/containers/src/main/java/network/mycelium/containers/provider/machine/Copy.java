@@ -11,11 +11,11 @@ import network.mycelium.ram.Standby;
 /// A machine that goes on here when the other node dies, if it is wanted here still and may run.
 final class Copy implements Standby {
     private final Endophyte of;
-    private final RunRight right;
+    private final VmFence right;
     private final Standby waiting;
     private volatile boolean complete;
 
-    Copy(Endophyte of, RunRight right, Standby waiting) {
+    Copy(Endophyte of, VmFence right, Standby waiting) {
         this.of = of;
         this.right = right;
         this.waiting = waiting;

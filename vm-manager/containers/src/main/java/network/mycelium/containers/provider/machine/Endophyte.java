@@ -40,7 +40,7 @@ public final class Endophyte implements Replication.Owner {
 
     private final MachineEngine engine;
     private final String name;
-    private final RunRight right;
+    private final VmFence right;
     private final Path fence;
     private final CopyElsewhere elsewhere;
     private final PeriodicTasks tasks;
@@ -69,7 +69,7 @@ public final class Endophyte implements Replication.Owner {
             MachineEngine engine, Fencing fencing, String name, String instance, Path fence, CopyElsewhere elsewhere) {
         this.engine = engine;
         this.name = name;
-        this.right = new RunRight(fencing, instance, name);
+        this.right = new VmFence(fencing, instance, name);
         this.fence = fence;
         this.elsewhere = elsewhere;
         this.tasks = new PeriodicTasks(name);

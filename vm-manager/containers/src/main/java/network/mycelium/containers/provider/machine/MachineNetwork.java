@@ -18,8 +18,8 @@ import java.util.Set;
 import network.mycelium.containers.machines.link.GuestLink;
 import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
+import network.mycelium.containers.machines.link.Route;
 import network.mycelium.containers.machines.link.Tun;
-import network.mycelium.containers.machines.link.Way;
 import network.mycelium.containers.network.bridge.MachineRoutes;
 import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
@@ -64,7 +64,7 @@ public final class MachineNetwork {
     private final List<InetAddress> plugs = new ArrayList<>();
 
     private Set<InetAddress> machines = Set.of();
-    private volatile Map<InetAddress, Way> ways = Map.of();
+    private volatile Map<InetAddress, Route> ways = Map.of();
 
     @Activate
     public MachineNetwork(@Reference Engine engine, @Reference Host host, @Reference StableDirectory directory) {
@@ -160,9 +160,10 @@ public final class MachineNetwork {
             close();
         }
         open();
-        Map<InetAddress, Way> now = new HashMap<>();
+        Map<InetAddress, Route> now = new HashMap<>();
         for (Instance node : others(NODES)) {
-            address(node).ifPresent(own -> now.put(own, new Way.Node(node.node().toString())));
+            address(node)
+                    .ifPresent(own -> now.put(own, new Route.Node(node.node().toString())));
         }
         for (InetAddress machine : wanted) {
             now.put(machine, way(machine));
@@ -174,11 +175,11 @@ public final class MachineNetwork {
         }
     }
 
-    private Way way(InetAddress machine) {
+    private Route way(InetAddress machine) {
         return others(service(machine)).stream()
                 .max(Comparator.comparingLong(there -> number(there, TOKEN)))
-                .map(there -> (Way) new Way.Node(there.node().toString()))
-                .orElse(Way.NOWHERE);
+                .map(there -> (Route) new Route.Node(there.node().toString()))
+                .orElse(Route.NOWHERE);
     }
 
     private static long number(Instance instance, String attribute) {
@@ -220,7 +221,7 @@ public final class MachineNetwork {
         boolean done = false;
         try {
             MachineRoutes routes = network.machines(own, MTU);
-            Overlay overlay = Overlay.start(tun, own, address -> ways.getOrDefault(address, Way.LOCAL), this::stream);
+            Overlay overlay = Overlay.start(tun, own, address -> ways.getOrDefault(address, Route.LOCAL), this::stream);
             Registration told =
                     directory.register(new Service(NODES, Overlay.PROTOCOL, Map.of(ADDRESS, own.getHostAddress())));
             open = new Open(own, overlay, routes, told);

@@ -18,7 +18,7 @@ record Claims(Resources resources, Fencing fencing) {
     private static final String GPU = "gpu";
 
     /// @throws UnfitException if there is no room, with both numbers
-    void reserve(Deployment deployment, Ends ends) throws UnfitException {
+    void reserve(Deployment deployment, CleanupStack ends) throws UnfitException {
         Map<Resource, Long> amounts = new EnumMap<>(Resource.class);
         amounts.put(Resource.MEMORY, deployment.resources().memoryMiB() << 20);
         long thousandths = Math.round(deployment.resources().processors() * 1000);

@@ -59,7 +59,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     private final Replicas replicas;
     private final InstanceStates states;
     private final AutoCloseable listening;
-    private final Map<String, DeployedHere> all = new ConcurrentHashMap<>();
+    private final Map<String, DeploymentReconciler> all = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -130,7 +130,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
         all.values().stream()
                 .filter(here -> here.running().stream()
                         .anyMatch(each -> each.container().id().equals(event.container())))
-                .forEach(DeployedHere::look);
+                .forEach(DeploymentReconciler::look);
     }
 
     /// Restarts the containers that an operator chose to start empty on this node.
@@ -150,9 +150,9 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     /// Runs it from now on, or runs it so from now on.
     synchronized void want(String instance, String document) {
         endophytes.leaving(instance, false);
-        DeployedHere here = all.get(instance);
+        DeploymentReconciler here = all.get(instance);
         if (here == null || !here.want(document)) {
-            var next = new DeployedHere(instance, document, here, starter, replicas, this::changed);
+            var next = new DeploymentReconciler(instance, document, here, starter, replicas, this::changed);
             all.put(instance, next);
             next.start();
         }
@@ -160,7 +160,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
 
     /// Ends it, once others have had a moment to hear of that.
     synchronized void drop(String instance) {
-        DeployedHere here = all.get(instance);
+        DeploymentReconciler here = all.get(instance);
         if (here != null) {
             endophytes.leaving(instance, true);
             here.want(null);
@@ -193,7 +193,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     /// @param stopped whether it stays stopped until the next call
     /// @return false if there is none
     public boolean restart(String instance, boolean stopped) {
-        DeployedHere here = all.get(instance);
+        DeploymentReconciler here = all.get(instance);
         if (here != null) {
             here.restart(stopped);
         }
@@ -226,7 +226,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
 
     @Override
     public boolean expects(String deployment) {
-        DeployedHere here = all.get(deployment);
+        DeploymentReconciler here = all.get(deployment);
         return here != null
                 && here.isThere()
                 && here.running().stream().noneMatch(each -> !each.isWithdrawn() && Verdict.isDone(each));
@@ -237,14 +237,14 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     @Deactivate
     public void deactivate() throws Exception {
         listening.close();
-        Unhurried.run("containers-end", this::end);
+        Uninterruptible.run("containers-end", this::end);
     }
 
     private void end() throws InterruptedException {
         closed.countDown();
         endophytes.handOver();
         List<Thread> ends = new ArrayList<>();
-        for (DeployedHere here : all.values()) {
+        for (DeploymentReconciler here : all.values()) {
             ends.add(Thread.ofVirtual().start(() -> {
                 try {
                     here.close();

@@ -37,7 +37,7 @@ record MachineMaker(
         if (deployment.hasOwnFence() || endophytes.has(deployment.instance())) {
             return share(deployment, document, patience);
         }
-        var ends = new Ends();
+        var ends = new CleanupStack();
         boolean done = false;
         try {
             claims.reserve(deployment, ends);
@@ -66,7 +66,7 @@ record MachineMaker(
     }
 
     private Running shared(Endophyte here, Machine machine, Deployment deployment, String document) {
-        var ends = new Ends();
+        var ends = new CleanupStack();
         ends.add(here::ended);
         reserve(deployment, ends);
         // One that went on here may be of the revision before.
@@ -75,7 +75,7 @@ record MachineMaker(
     }
 
     /// It runs already: nothing is won by stopping it for the books.
-    private void reserve(Deployment deployment, Ends ends) {
+    private void reserve(Deployment deployment, CleanupStack ends) {
         try {
             claims.reserve(deployment, ends);
         } catch (UnfitException e) {
@@ -84,7 +84,7 @@ record MachineMaker(
     }
 
     Running adopt(Container container, Deployment deployment, String document) throws Exception {
-        var ends = new Ends();
+        var ends = new CleanupStack();
         ends.add(container::remove);
         boolean done = false;
         try {
@@ -109,7 +109,7 @@ record MachineMaker(
     }
 
     /// @param handOver has it go on elsewhere, if it is to
-    private Running running(Machine machine, Deployment deployment, Ends ends, AutoCloseable handOver) {
+    private Running running(Machine machine, Deployment deployment, CleanupStack ends, AutoCloseable handOver) {
         ends.add(() -> {
             if (isDetached(machine, deployment)) {
                 engine.detach(machine);

@@ -22,7 +22,7 @@ import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.machine.MachineEngine;
 import network.mycelium.containers.provider.machine.NodeDisks;
-import network.mycelium.containers.provider.reach.LocalMachines;
+import network.mycelium.containers.provider.remote.LocalMachines;
 import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.libp2p.Host;

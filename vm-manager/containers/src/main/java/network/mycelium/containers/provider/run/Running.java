@@ -24,7 +24,7 @@ final class Running implements AutoCloseable {
     private final Container container;
     private final int number;
     private final InetAddress address;
-    private final Ends ends;
+    private final CleanupStack ends;
 
     private volatile Deployment deployment;
     private Registration registration;
@@ -39,7 +39,7 @@ final class Running implements AutoCloseable {
     /// @param number which replica it is, from 1
     /// @param address on this node's bridge
     /// @param ends what is given back when it is gone
-    Running(Container container, Deployment deployment, int number, InetAddress address, Ends ends) {
+    Running(Container container, Deployment deployment, int number, InetAddress address, CleanupStack ends) {
         this.container = container;
         this.deployment = deployment;
         this.number = number;

@@ -59,7 +59,7 @@ final class Starter implements Maker {
             return machines.start(deployment, document, patience);
         }
         Engine.Parts parts = patience.during(engine::parts);
-        var ends = new Ends();
+        var ends = new CleanupStack();
         boolean done = false;
         try {
             claims.reserve(deployment, ends);
@@ -110,10 +110,10 @@ final class Starter implements Maker {
     private Container start(Engine.Parts parts, ContainerSpec spec) throws RuntimeFault, UnfitException {
         try {
             Container container = parts.runtime().start(spec);
-            engine.fitness().shown();
+            engine.runtimeProbe().shown();
             return container;
         } catch (RuntimeFault e) {
-            String unfit = engine.fitness().ask().orElseThrow(() -> e);
+            String unfit = engine.runtimeProbe().ask().orElseThrow(() -> e);
             throw new UnfitException(unfit, e);
         }
     }
@@ -150,7 +150,7 @@ final class Starter implements Maker {
             return machines.adopt(container, deployment, container.labels().getOrDefault(Specs.DOCUMENT, ""));
         }
         Engine.Parts parts = engine.parts();
-        var ends = new Ends();
+        var ends = new CleanupStack();
         ends.add(container::remove);
         boolean done = false;
         try {
@@ -172,7 +172,7 @@ final class Starter implements Maker {
                 LOG.log(Level.WARNING, "{0} runs on: {1}", container.id(), e.getMessage());
             }
             // Removed last of all it would hold on to what is closed before: the program ends first.
-            var running = new Ends();
+            var running = new CleanupStack();
             running.add(ends);
             running.add(container::remove);
             int number = Integer.parseInt(container.labels().getOrDefault(Specs.NUMBER, "1"));
@@ -191,7 +191,7 @@ final class Starter implements Maker {
     }
 
     /// How the program finds others by their names, and itself.
-    private List<Mount> names(Deployment deployment, int number, String id, Attachment place, Ends ends)
+    private List<Mount> names(Deployment deployment, int number, String id, Attachment place, CleanupStack ends)
             throws IOException {
         Path folder = engine.home().resolve("names").resolve(id);
         Files.createDirectories(folder);

@@ -65,7 +65,7 @@ final class VolumeSaver {
     }
 
     private void run(Supplier<Duration> interval) {
-        var rests = new Rests();
+        var rests = new SaveInterval();
         try {
             while (true) {
                 Thread.sleep(rests.next(interval.get()));

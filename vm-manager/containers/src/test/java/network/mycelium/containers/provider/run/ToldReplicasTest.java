@@ -75,7 +75,7 @@ class ToldReplicasTest {
                 deployment,
                 number,
                 InetAddress.getLoopbackAddress(),
-                new Ends());
+                new CleanupStack());
         running.serve(true, directory(nodes.get(node)));
         return running;
     }

@@ -34,7 +34,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
 
     private final Path socket;
     private final Segment segment;
-    private final Held held;
+    private final OutputBuffer held;
     private final Consumer<GuestLink> end;
     private final Selector selector;
     private final Thread thread;
@@ -54,7 +54,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
             throws IOException {
         this.socket = socket;
         this.end = end;
-        this.held = new Held(outward);
+        this.held = new OutputBuffer(outward);
         this.segment = new Segment(lease, frame -> send(frame, false), held::take);
         this.selector = Selector.open();
         this.thread =

@@ -38,14 +38,14 @@ public final class Overlay implements AutoCloseable {
 
     private final Tun host;
     private final int own;
-    private final Function<InetAddress, Way> ways;
+    private final Function<InetAddress, Route> ways;
     private final Streams streams;
     private final Map<Integer, Machine> machines = new ConcurrentHashMap<>();
     private final Map<String, PacketQueue> nodes = new ConcurrentHashMap<>();
     private final AtomicLong dropped = new AtomicLong();
     private final Thread reader = Thread.ofPlatform().daemon().name("packets").unstarted(this::read);
 
-    private Overlay(Tun host, InetAddress own, Function<InetAddress, Way> ways, Streams streams) {
+    private Overlay(Tun host, InetAddress own, Function<InetAddress, Route> ways, Streams streams) {
         this.host = host;
         this.own = Packet.number(own);
         this.ways = ways;
@@ -55,7 +55,7 @@ public final class Overlay implements AutoCloseable {
     /// @param host is closed with this
     /// @param own address of this node, by which its programs speak with virtual machines
     /// @param ways is asked for each packet, so it must answer at once
-    public static Overlay start(Tun host, InetAddress own, Function<InetAddress, Way> ways, Streams streams) {
+    public static Overlay start(Tun host, InetAddress own, Function<InetAddress, Route> ways, Streams streams) {
         var overlay = new Overlay(host, own, ways, streams);
         overlay.reader.start();
         return overlay;
@@ -104,7 +104,7 @@ public final class Overlay implements AutoCloseable {
         if (deliver(packet) || pass(packet)) {
             return;
         }
-        if (way(packet) instanceof Way.Local) {
+        if (way(packet) instanceof Route.Local) {
             toHost(packet);
         } else {
             drop();
@@ -113,7 +113,7 @@ public final class Overlay implements AutoCloseable {
 
     /// A virtual machine that has moved on is followed; a node that does not know yet sends its packets here.
     private void fromNode(ByteBuffer packet) {
-        if (way(Packet.source(packet)) instanceof Way.Local || machines.containsKey(Packet.source(packet))) {
+        if (way(Packet.source(packet)) instanceof Route.Local || machines.containsKey(Packet.source(packet))) {
             drop();
         } else if (Packet.destination(packet) == own) {
             toHost(packet);
@@ -122,11 +122,11 @@ public final class Overlay implements AutoCloseable {
         }
     }
 
-    private Way way(ByteBuffer packet) {
+    private Route way(ByteBuffer packet) {
         return way(Packet.destination(packet));
     }
 
-    private Way way(int address) {
+    private Route way(int address) {
         return ways.apply(Packet.address(address));
     }
 
@@ -162,7 +162,7 @@ public final class Overlay implements AutoCloseable {
 
     /// @return whether the packet is for another node; it may find no room
     private boolean pass(ByteBuffer packet) {
-        if (!(way(packet) instanceof Way.Node(String name))) {
+        if (!(way(packet) instanceof Route.Node(String name))) {
             return false;
         }
         if (!nodes.computeIfAbsent(name, this::begin).offer(packet)) {

@@ -98,7 +98,7 @@ class GuestLinkTest {
     @Test
     void at_its_bound_the_machine_waits_and_nothing_is_lost() throws Exception {
         link.hold();
-        int count = 3 * Held.MOST / 60_000;
+        int count = 3 * OutputBuffer.MOST / 60_000;
         try (SocketChannel cable = qemu.accept()) {
             Thread machine = Thread.ofPlatform().start(() -> {
                 try {

@@ -71,7 +71,7 @@ public final class MachineRoutes {
         for (String address : wanted) {
             commands.add("route replace unreachable " + last(address, names));
             commands.add("route replace %s/32 dev %s table local proto %d metric %d src %s"
-                    .formatted(address, device, Surroundings.PROTOCOL, metric(names), own.getHostAddress()));
+                    .formatted(address, device, UsedSubnets.PROTOCOL, metric(names), own.getHostAddress()));
         }
         for (String address : led) {
             if (!wanted.contains(address)) {
@@ -87,6 +87,6 @@ public final class MachineRoutes {
     }
 
     private static String last(String address, Names names) {
-        return "%s/32 table local proto %d metric %d".formatted(address, Surroundings.PROTOCOL, LAST + metric(names));
+        return "%s/32 table local proto %d metric %d".formatted(address, UsedSubnets.PROTOCOL, LAST + metric(names));
     }
 }

@@ -52,14 +52,14 @@ public final class NodeNetwork implements AutoCloseable {
         this.tools = tools;
         names = new Names(settings.node());
         rules = new Rules(names.bridge(), names.cables(), names.machines());
-        Surroundings around = Surroundings.of(tools);
+        UsedSubnets around = UsedSubnets.of(tools);
         around.check(settings.services(), "services");
         around.check(settings.containers(), "containers");
         Subnet before = around.ours().stream()
                 .filter(use -> use.device().equals(names.bridge())
                         && use.range().prefix() == NetworkSettings.PREFIX
                         && use.range().overlaps(settings.containers()))
-                .map(Surroundings.Use::range)
+                .map(UsedSubnets.Use::range)
                 .findFirst()
                 .orElse(null);
         range = before == null ? around.free(settings.containers(), NetworkSettings.PREFIX, names.number()) : before;
@@ -92,7 +92,7 @@ public final class NodeNetwork implements AutoCloseable {
                 "addr replace %s/%d dev %s".formatted(gateway().getHostAddress(), range.prefix(), bridge),
                 "link set lo up",
                 "link set %s up".formatted(bridge),
-                "route replace local %s dev lo proto %d".formatted(settings.services(), Surroundings.PROTOCOL));
+                "route replace local %s dev lo proto %d".formatted(settings.services(), UsedSubnets.PROTOCOL));
     }
 
     /// Has the machine pass on what containers send outward. That it did not do so before stands at the bridge.
@@ -160,7 +160,7 @@ public final class NodeNetwork implements AutoCloseable {
     /// @param mtu the largest packet that virtual machines take
     /// @throws IOException in one line for people, if an operator's own network has these addresses
     public MachineRoutes machines(InetAddress own, int mtu) throws IOException {
-        Surroundings.of(tools).check(NetworkSettings.NODES, "nodes among virtual machines");
+        UsedSubnets.of(tools).check(NetworkSettings.NODES, "nodes among virtual machines");
         return new MachineRoutes(tools, names, own, mtu);
     }
 
@@ -284,12 +284,12 @@ public final class NodeNetwork implements AutoCloseable {
             boolean forwarded =
                     tools.ip("-o", "link", "show", "dev", names.bridge()).contains("alias " + FORWARDED);
             removeBridge();
-            leave(forwarded, Surroundings.of(tools).ours());
+            leave(forwarded, UsedSubnets.of(tools).ours());
         });
     }
 
     /// The last node on a machine takes back what all need.
-    private void leave(boolean forwarded, List<Surroundings.Use> others) throws IOException {
+    private void leave(boolean forwarded, List<UsedSubnets.Use> others) throws IOException {
         if (!others.isEmpty()) {
             if (forwarded) {
                 tools.ip("link", "set", others.getFirst().device(), "alias", FORWARDED);
@@ -299,7 +299,7 @@ public final class NodeNetwork implements AutoCloseable {
         if (forwarded) {
             tools.run("0", List.of("tee", FORWARDING));
         }
-        tools.ip(List.of(), "route del local %s dev lo proto %d".formatted(settings.services(), Surroundings.PROTOCOL));
+        tools.ip(List.of(), "route del local %s dev lo proto %d".formatted(settings.services(), UsedSubnets.PROTOCOL));
     }
 
     private void removeBridge() {

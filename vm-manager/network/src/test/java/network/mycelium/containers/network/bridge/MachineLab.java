@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.containers.machines.link.GuestLink;
 import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
+import network.mycelium.containers.machines.link.Route;
 import network.mycelium.containers.machines.link.Tun;
-import network.mycelium.containers.machines.link.Way;
 import network.mycelium.testkit.hosts.Host;
 import network.mycelium.testkit.hosts.Laboratory;
 
@@ -88,16 +88,16 @@ final class MachineLab implements AutoCloseable {
         overlays.set(node, overlay(node));
     }
 
-    private Way way(int from, InetAddress address) {
+    private Route way(int from, InetAddress address) {
         if (address.equals(MACHINE)) {
-            return place == from ? Way.NOWHERE : new Way.Node(Integer.toString(place));
+            return place == from ? Route.NOWHERE : new Route.Node(Integer.toString(place));
         }
         for (int i = 0; i < networks.size(); i++) {
             if (i != from && address.equals(own(i))) {
-                return new Way.Node(Integer.toString(i));
+                return new Route.Node(Integer.toString(i));
             }
         }
-        return Way.LOCAL;
+        return Route.LOCAL;
     }
 
     private OutputStream open(String node) throws IOException {

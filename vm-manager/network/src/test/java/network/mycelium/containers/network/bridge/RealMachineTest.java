@@ -20,8 +20,8 @@ import network.mycelium.containers.machines.disk.DiskServer;
 import network.mycelium.containers.machines.link.GuestLink;
 import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
+import network.mycelium.containers.machines.link.Route;
 import network.mycelium.containers.machines.link.Tun;
-import network.mycelium.containers.machines.link.Way;
 import network.mycelium.testing.TestGuest;
 import network.mycelium.testkit.hosts.Host;
 import network.mycelium.testkit.hosts.Laboratory;
@@ -50,7 +50,7 @@ class RealMachineTest {
             Tun tun = host.call(() -> Tun.open(network.machines()));
             network.machines(MachineLab.own(0), LEASE.mtu()).lead(Set.of(LEASE.address()));
             Process machine = null;
-            try (Overlay overlay = Overlay.start(tun, MachineLab.own(0), address -> Way.LOCAL, node -> {
+            try (Overlay overlay = Overlay.start(tun, MachineLab.own(0), address -> Route.LOCAL, node -> {
                 throw new IOException("There is no other node");
             })) {
                 Socket client;

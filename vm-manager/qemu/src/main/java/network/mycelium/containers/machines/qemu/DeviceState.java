@@ -25,28 +25,29 @@ final class DeviceState {
 
     private DeviceState() {}
 
-    /// @param hull stands still
-    static byte[] take(Hull hull) throws IOException {
-        Path socket = hull.sockets.devices();
+    /// @param qemuProcess stands still
+    static byte[] take(QemuProcess qemuProcess) throws IOException {
+        Path socket = qemuProcess.sockets.devices();
         Files.deleteIfExists(socket);
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             // It connects at once, or fails at once and says why.
-            hull.call("migrate", WHERE);
-            byte[] state = read(hull, server);
+            qemuProcess.call("migrate", WHERE);
+            byte[] state = read(qemuProcess, server);
             // Before that, QEMU would take a machine that goes on for one that has stopped.
-            await(hull, () -> "postmigrate".equals(status(hull, "query-status")));
+            await(qemuProcess, () -> "postmigrate".equals(status(qemuProcess, "query-status")));
             return state;
         } finally {
             Files.deleteIfExists(socket);
         }
     }
 
-    private static byte[] read(Hull hull, ServerSocketChannel server) throws IOException {
-        try (SocketChannel channel = Limit.of(Hull.QUICK, server, server::accept)) {
-            return Limit.of(Hull.QUICK, channel, () -> read(Channels.newInputStream(channel)));
+    private static byte[] read(QemuProcess qemuProcess, ServerSocketChannel server) throws IOException {
+        try (SocketChannel channel = Limit.of(QemuProcess.QUICK, server, server::accept)) {
+            return Limit.of(QemuProcess.QUICK, channel, () -> read(Channels.newInputStream(channel)));
         } catch (IOException e) {
-            throw new IOException(hull.name() + ": the state of its devices cannot be had: " + hull.reason(e), e);
+            throw new IOException(
+                    qemuProcess.name() + ": the state of its devices cannot be had: " + qemuProcess.reason(e), e);
         }
     }
 
@@ -58,37 +59,37 @@ final class DeviceState {
         return state;
     }
 
-    /// @param hull waits for it
-    static void give(Hull hull, byte[] state) throws IOException {
-        hull.call("migrate-incoming", WHERE);
-        try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(hull.sockets.devices()))) {
+    /// @param qemuProcess waits for it
+    static void give(QemuProcess qemuProcess, byte[] state) throws IOException {
+        qemuProcess.call("migrate-incoming", WHERE);
+        try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(qemuProcess.sockets.devices()))) {
             ByteBuffer left = ByteBuffer.wrap(state);
-            Limit.of(Hull.QUICK, channel, () -> {
+            Limit.of(QemuProcess.QUICK, channel, () -> {
                 while (left.hasRemaining()) {
                     channel.write(left);
                 }
                 return left;
             });
         } catch (IOException e) {
-            throw new IOException(hull.name() + ": its devices cannot be set: " + hull.reason(e), e);
+            throw new IOException(qemuProcess.name() + ": its devices cannot be set: " + qemuProcess.reason(e), e);
         }
-        await(hull, () -> "completed".equals(status(hull, "query-migrate")));
-        Files.deleteIfExists(hull.sockets.devices());
+        await(qemuProcess, () -> "completed".equals(status(qemuProcess, "query-migrate")));
+        Files.deleteIfExists(qemuProcess.sockets.devices());
     }
 
     /// @param done asked until it is true, or QEMU says that it failed
-    private static void await(Hull hull, Limit.Work<Boolean> done) throws IOException {
-        long end = System.nanoTime() + Hull.QUICK.toNanos();
+    private static void await(QemuProcess qemuProcess, Limit.Work<Boolean> done) throws IOException {
+        long end = System.nanoTime() + QemuProcess.QUICK.toNanos();
         while (!done.run()) {
-            Object migration = status(hull, "query-migrate");
+            Object migration = status(qemuProcess, "query-migrate");
             if ("failed".equals(migration) || "cancelled".equals(migration) || System.nanoTime() > end) {
-                throw new IOException(hull.name() + ": the transfer of its devices is " + migration);
+                throw new IOException(qemuProcess.name() + ": the transfer of its devices is " + migration);
             }
             LockSupport.parkNanos(LOOK);
         }
     }
 
-    private static Object status(Hull hull, String query) throws IOException {
-        return hull.call(query, Map.of()).get("status");
+    private static Object status(QemuProcess qemuProcess, String query) throws IOException {
+        return qemuProcess.call(query, Map.of()).get("status");
     }
 }

@@ -21,7 +21,7 @@ import network.mycelium.ram.GuestOutput;
 /// A virtual machine that runs on this node. Thread-safe, but for what [Guest] says. Each call ends in time, whatever
 /// its guest and its QEMU do.
 public final class Machine implements Guest {
-    private final Hull hull;
+    private final QemuProcess qemuProcess;
     private final Runnable forget;
     /// Who has it stand still is alone with it: replication and snapshots take turns.
     private final Semaphore alone = new Semaphore(1);
@@ -29,44 +29,44 @@ public final class Machine implements Guest {
     private final AtomicLong turns = new AtomicLong();
 
     /// @param forget called when it is of no concern to this node's process any more
-    Machine(Hull hull, Runnable forget) {
-        this.hull = hull;
+    Machine(QemuProcess qemuProcess, Runnable forget) {
+        this.qemuProcess = qemuProcess;
         this.forget = forget;
     }
 
     @Override
     public String name() {
-        return hull.name();
+        return qemuProcess.name();
     }
 
     public MachineSpec spec() {
-        return hull.description.spec();
+        return qemuProcess.description.spec();
     }
 
     /// In which its QEMU runs: its logs are the machine's console, its usage is that of both. Ending it is as pulling
     /// the plug; see [#stop].
     public Container container() {
-        return hull.container;
+        return qemuProcess.container;
     }
 
     @Override
     public byte[] description() {
-        return hull.description.bytes(hull.devices.origin());
+        return qemuProcess.description.bytes(qemuProcess.devices.origin());
     }
 
     @Override
     public GuestMemory memory() {
-        return new GuestMemory(hull.memory(), spec().memoryBytes(), hull.container.pid());
+        return new GuestMemory(qemuProcess.memory(), spec().memoryBytes(), qemuProcess.container.pid());
     }
 
     @Override
     public GuestDisk disk() {
-        return hull.devices.disk();
+        return qemuProcess.devices.disk();
     }
 
     @Override
     public GuestOutput output() {
-        return hull.devices.output();
+        return qemuProcess.devices.output();
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class Machine implements Guest {
     /// @return for [#stoodStill]
     long pauseAlone() throws IOException {
         try {
-            if (!alone.tryAcquire(Hull.QUICK.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!alone.tryAcquire(QemuProcess.QUICK.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IOException(name() + " stands still for somebody else; try again");
             }
         } catch (InterruptedException e) {
@@ -86,8 +86,8 @@ public final class Machine implements Guest {
         }
         boolean done = false;
         try {
-            hull.call("stop", Map.of());
-            hull.devices.settle();
+            qemuProcess.call("stop", Map.of());
+            qemuProcess.devices.settle();
             done = true;
             return turns.get();
         } finally {
@@ -99,14 +99,14 @@ public final class Machine implements Guest {
 
     @Override
     public byte[] devices() throws IOException {
-        return DeviceState.take(hull);
+        return DeviceState.take(qemuProcess);
     }
 
     @Override
     public void resume() throws IOException {
         turns.incrementAndGet();
         try {
-            hull.call("cont", Map.of());
+            qemuProcess.call("cont", Map.of());
         } finally {
             alone.drainPermits();
             alone.release();
@@ -115,12 +115,12 @@ public final class Machine implements Guest {
 
     @Override
     public boolean hasFailed() {
-        return hull.hasFailed();
+        return qemuProcess.hasFailed();
     }
 
     /// Whether its QEMU left the last call without an answer, and one more now. Returns at once if it answered.
     public boolean hangs() {
-        return hull.hangs();
+        return qemuProcess.hangs();
     }
 
     /// Whether nobody told it to go on since [#pauseAlone] gave this turn.
@@ -138,27 +138,27 @@ public final class Machine implements Guest {
     /// The same of one that is to be [removed][#remove] now, and goes on soon with the disk that it has. It stands
     /// still from this moment on.
     public Snapshot suspend(Path folder) throws IOException {
-        hull.toEnd();
+        qemuProcess.toEnd();
         return Snapshot.take(this, folder, false);
     }
 
     /// Its serial console, for people at a terminal. Several may be there at once; closing it leaves the machine as it
     /// is.
     public Attached console() throws RuntimeFault {
-        return hull.container.attach();
+        return qemuProcess.container.attach();
     }
 
     /// Presses its power button, and after a while pulls the plug. Returns when it has ended; it is not started again.
     ///
     /// @param patience for its system to end by itself
     public void stop(Duration patience) throws IOException {
-        hull.toEnd();
+        qemuProcess.toEnd();
         try {
-            if (hull.runs()) {
+            if (qemuProcess.runs()) {
                 // One that stands still hears nothing.
                 resume();
-                hull.call("system_powerdown", Map.of());
-                hull.monitor().ended().get(patience.toNanos(), TimeUnit.NANOSECONDS);
+                qemuProcess.call("system_powerdown", Map.of());
+                qemuProcess.monitor().ended().get(patience.toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (IOException | TimeoutException | ExecutionException e) {
             // It does not listen.
@@ -168,7 +168,7 @@ public final class Machine implements Guest {
             Thread.currentThread().interrupt();
         }
         try {
-            hull.container.stop();
+            qemuProcess.container.stop();
         } catch (RuntimeFault e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -177,24 +177,24 @@ public final class Machine implements Guest {
     /// Ends it at once if it runs, and removes all of it but its logs: its container, its sockets, and what was written
     /// to its disk.
     public void remove() throws IOException {
-        hull.remove();
+        qemuProcess.remove();
         forget.run();
     }
 
     /// Lets it run on, for the next process of this node.
     public void leave() throws IOException {
-        hull.leave();
+        qemuProcess.leave();
         forget.run();
     }
 
     /// It does not go on by itself after its disk failed, nor if the process died that had paused it.
     void wake() throws IOException {
-        if (!Boolean.TRUE.equals(hull.call("query-status", Map.of()).get("running"))) {
+        if (!Boolean.TRUE.equals(qemuProcess.call("query-status", Map.of()).get("running"))) {
             resume();
         }
     }
 
-    Hull hull() {
-        return hull;
+    QemuProcess qemuProcess() {
+        return qemuProcess;
     }
 }

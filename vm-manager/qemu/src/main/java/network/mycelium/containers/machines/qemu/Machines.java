@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import network.mycelium.containers.machines.qemu.program.Cell;
 import network.mycelium.containers.machines.qemu.program.Qemu;
+import network.mycelium.containers.machines.qemu.program.QemuSandbox;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.machines.qemu.spec.CommandLine;
 import network.mycelium.containers.machines.qemu.spec.Description;
@@ -68,11 +68,11 @@ public final class Machines implements GuestHost {
     ///
     /// @throws IOException in one line for people, if it cannot be had here
     public Machine start(MachineSpec spec) throws IOException {
-        Hull hull = build(Description.of(spec, qemu), false);
-        Machine machine = run(hull);
+        QemuProcess qemuProcess = build(Description.of(spec, qemu), false);
+        Machine machine = run(qemuProcess);
         boolean done = false;
         try {
-            hull.devices.runs();
+            qemuProcess.devices.runs();
             done = true;
             return machine;
         } finally {
@@ -129,7 +129,7 @@ public final class Machines implements GuestHost {
             throw new IOException("it waits for a state that nobody sends any more");
         }
         Devices devices = host.devices(spec, host.boot(spec), sockets);
-        Machine machine = run(new Hull(description, sockets, container, devices, events(spec.name())));
+        Machine machine = run(new QemuProcess(description, sockets, container, devices, events(spec.name())));
         boolean done = false;
         try {
             machine.wake();
@@ -143,14 +143,14 @@ public final class Machines implements GuestHost {
         }
     }
 
-    private Machine run(Hull hull) {
-        var machine = new Machine(hull, () -> machines.remove(hull.name()));
-        machines.put(hull.name(), machine);
+    private Machine run(QemuProcess qemuProcess) {
+        var machine = new Machine(qemuProcess, () -> machines.remove(qemuProcess.name()));
+        machines.put(qemuProcess.name(), machine);
         return machine;
     }
 
     /// @param waits for a state, instead of starting
-    private Hull build(Description description, boolean waits) throws IOException {
+    private QemuProcess build(Description description, boolean waits) throws IOException {
         MachineSpec spec = description.spec();
         Qemu its = description.with(qemu);
         var sockets = new Sockets(folder.resolve(spec.name()));
@@ -167,9 +167,9 @@ public final class Machines implements GuestHost {
             Files.write(sockets.seed(), spec.cloudInit().get().disk(spec.name()));
         }
         Devices devices = host.devices(spec, boot, sockets);
-        Hull hull;
+        QemuProcess qemuProcess;
         try {
-            var container = Cell.of(
+            var container = QemuSandbox.of(
                             spec.name(),
                             folder,
                             CommandLine.of(its, spec, boot),
@@ -178,7 +178,8 @@ public final class Machines implements GuestHost {
                     .labels(Map.of(LABEL, description.text()))
                     .input();
             host.shape(spec, container);
-            hull = new Hull(description, sockets, runtime.start(container.build()), devices, events(spec.name()));
+            qemuProcess = new QemuProcess(
+                    description, sockets, runtime.start(container.build()), devices, events(spec.name()));
         } catch (RuntimeFault | IOException e) {
             devices.close();
             devices.remove();
@@ -186,10 +187,10 @@ public final class Machines implements GuestHost {
             throw new IOException(e.getMessage(), e);
         }
         try {
-            hull.monitor();
-            return hull;
+            qemuProcess.monitor();
+            return qemuProcess;
         } catch (IOException e) {
-            hull.remove();
+            qemuProcess.remove();
             throw e;
         }
     }
@@ -239,7 +240,7 @@ public final class Machines implements GuestHost {
         try {
             if (machine != null
                     && "io-error"
-                            .equals(machine.hull()
+                            .equals(machine.qemuProcess()
                                     .call("query-status", Map.of())
                                     .get("status"))) {
                 machine.resume();
@@ -265,7 +266,7 @@ public final class Machines implements GuestHost {
 
     private static void listenAgain(Machine machine) {
         try {
-            machine.hull().monitor();
+            machine.qemuProcess().monitor();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, e.getMessage());
         }

@@ -63,7 +63,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
             Path memory = unfinished.resolve(MEMORY);
             long bytes = SparseFiles.copy(machine.memory().file(), memory);
             sync(memory);
-            machine.hull().devices.flush();
+            machine.qemuProcess().devices.flush();
             long begun = System.nanoTime();
             Still still = still(machine, unfinished, goesOn);
             Duration pause = Duration.ofNanos(System.nanoTime() - begun);
@@ -95,7 +95,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
         try {
             SparseFiles.copy(machine.memory().file(), folder.resolve(MEMORY));
             if (goesOn) {
-                disk = Optional.of(machine.hull().devices.keep(folder.resolve(DISK)));
+                disk = Optional.of(machine.qemuProcess().devices.keep(folder.resolve(DISK)));
             }
             byte[] devices = machine.devices();
             if (!machine.stoodStill(turn)) {

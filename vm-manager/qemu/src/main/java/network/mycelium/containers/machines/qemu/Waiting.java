@@ -14,34 +14,34 @@ import network.mycelium.ram.Standby;
 final class Waiting implements Standby {
     private static final System.Logger LOG = System.getLogger(Waiting.class.getName());
 
-    private final Hull hull;
-    private final Function<Hull, Machine> running;
+    private final QemuProcess qemuProcess;
+    private final Function<QemuProcess, Machine> running;
     private boolean over;
 
     /// @param running takes it when it runs
-    Waiting(Hull hull, Function<Hull, Machine> running) {
-        this.hull = hull;
+    Waiting(QemuProcess qemuProcess, Function<QemuProcess, Machine> running) {
+        this.qemuProcess = qemuProcess;
         this.running = running;
     }
 
     @Override
     public Path memory() {
-        return hull.memory();
+        return qemuProcess.memory();
     }
 
     @Override
     public void write(long offset, ByteBuffer data) throws IOException {
-        hull.devices.write(offset, data);
+        qemuProcess.devices.write(offset, data);
     }
 
     @Override
     public void zero(GuestDisk.Range range) throws IOException {
-        hull.devices.zero(range);
+        qemuProcess.devices.zero(range);
     }
 
     @Override
     public boolean isReady() {
-        return hull.runs();
+        return qemuProcess.runs();
     }
 
     @Override
@@ -51,15 +51,15 @@ final class Waiting implements Standby {
 
     Machine start(byte[] devices) throws IOException {
         if (over) {
-            throw new IOException(hull.name() + " runs already, or was given up");
+            throw new IOException(qemuProcess.name() + " runs already, or was given up");
         }
-        DeviceState.give(hull, devices);
+        DeviceState.give(qemuProcess, devices);
         // From here on it is a machine as any other: if it ends, it is started again from its disk.
-        Files.delete(hull.sockets.waiting());
-        hull.devices.runs();
-        hull.call("cont", Map.of());
+        Files.delete(qemuProcess.sockets.waiting());
+        qemuProcess.devices.runs();
+        qemuProcess.call("cont", Map.of());
         over = true;
-        return running.apply(hull);
+        return running.apply(qemuProcess);
     }
 
     @Override
@@ -67,10 +67,14 @@ final class Waiting implements Standby {
         if (!over) {
             over = true;
             try {
-                hull.remove();
+                qemuProcess.remove();
             } catch (IOException e) {
                 // The runtime removes it when the node starts anew.
-                LOG.log(System.Logger.Level.WARNING, "{0} is not removed whole: {1}", hull.name(), e.getMessage());
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} is not removed whole: {1}",
+                        qemuProcess.name(),
+                        e.getMessage());
             }
         }
     }

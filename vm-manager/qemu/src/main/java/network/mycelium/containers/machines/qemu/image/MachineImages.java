@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import network.mycelium.containers.machines.qemu.program.Cell;
+import network.mycelium.containers.machines.qemu.program.QemuSandbox;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.containers.runtime.spec.Limits;
@@ -96,7 +96,7 @@ public record MachineImages(Path folder, Settings settings, long largest) {
         Folders.remove(work);
         Path out = Files.createDirectories(work.resolve("out"));
         try {
-            Cell.Result result = Cell.run(
+            QemuSandbox.Result result = QemuSandbox.run(
                     work.resolve("cell"),
                     settings,
                     LONGEST_SECONDS,

@@ -41,7 +41,7 @@ public record Qemu(String program, String machine, String accelerator) {
         if (known.isPresent()) {
             return known.get();
         }
-        Qemu found = new Trial(folder, settings).run(program);
+        Qemu found = new KvmProbe(folder, settings).run(program);
         Files.createDirectories(settings.state());
         Path next = Files.createTempFile(settings.state(), KEPT, "");
         Files.write(next, List.of(version, found.program(), found.machine(), found.accelerator()));

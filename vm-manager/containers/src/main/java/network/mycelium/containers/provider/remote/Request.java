@@ -1,0 +1,135 @@
+package network.mycelium.containers.provider.remote;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.node.command.Json;
+import network.mycelium.node.command.JsonText;
+import network.mycelium.node.login.LoginPlace.Screen;
+
+/// What somebody wants of a container.
+///
+/// @param container its id, or its deployment
+/// @param command a program to run in it; empty: its log is wanted
+/// @param tail how many of the last lines of the log; less than zero for all
+/// @param since nothing older
+/// @param follow whether the log is wanted as it comes
+/// @param screen of a program on a terminal
+/// @param attach whether the container's own program gets what is typed
+/// @param machine what is to be done with the virtual machine that the container is, as `snapshot NAME`; empty: nothing
+public record Request(
+        String container,
+        List<String> command,
+        int tail,
+        Optional<Instant> since,
+        boolean follow,
+        Optional<Screen> screen,
+        boolean attach,
+        List<String> machine) {
+    /// Of a machine, without changing anything.
+    private static final List<String> ASKED = List.of("snapshots", "copy");
+
+    static final int MAX = 64 << 10;
+    /// Columns and rows.
+    static final int MOST = 0xffff;
+
+    public static Request logs(String container, int tail, Optional<Instant> since, boolean follow) {
+        return new Request(container, List.of(), tail, since, follow, Optional.empty(), false, List.of());
+    }
+
+    public static Request exec(String container, List<String> command, Optional<Screen> screen) {
+        return new Request(container, command, -1, Optional.empty(), false, screen, false, List.of());
+    }
+
+    public static Request attach(String container) {
+        return new Request(container, List.of(), 0, Optional.empty(), true, Optional.empty(), true, List.of());
+    }
+
+    /// @param order its first word is that of the command, as `vm snapshot`
+    public static Request machine(String deployment, List<String> order) {
+        return new Request(deployment, List.of(), 0, Optional.empty(), false, Optional.empty(), false, order);
+    }
+
+    /// Whether more is done than listened.
+    boolean changes() {
+        return attach || isExec() || !machine.isEmpty() && !ASKED.contains(machine.getFirst());
+    }
+
+    /// What is done, for the record: never a program's words, which may be secret.
+    String deed() {
+        if (!machine.isEmpty()) {
+            return "vm %s: %s".formatted(container, String.join(" ", machine));
+        }
+        return attach ? "attach " + container : "exec %s: %s".formatted(container, command.getFirst());
+    }
+
+    boolean isExec() {
+        return !command.isEmpty();
+    }
+
+    byte[] toBytes() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("container", container);
+        fields.put("command", command);
+        fields.put("tail", tail);
+        fields.put("since", since);
+        fields.put("follow", follow);
+        if (attach) {
+            fields.put("attach", true);
+        }
+        if (!machine.isEmpty()) {
+            fields.put("machine", machine);
+        }
+        screen.ifPresent(there -> {
+            fields.put("terminal", there.type());
+            fields.put("columns", there.columns());
+            fields.put("rows", there.rows());
+        });
+        return Json.write(fields).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// @throws IllegalArgumentException if it is none
+    static Request parse(byte[] bytes) {
+        if (!(JsonText.parse(new String(bytes, StandardCharsets.UTF_8)) instanceof Map<?, ?> fields)
+                || !(fields.get("container") instanceof String container)
+                || !(fields.get("command") instanceof List<?> command)
+                || !command.stream().allMatch(String.class::isInstance)
+                || !(fields.get("tail") instanceof Long tail)
+                || !(fields.get("follow") instanceof Boolean follow)) {
+            throw new IllegalArgumentException("This asks nothing of a container");
+        }
+        return new Request(
+                container,
+                texts(command),
+                Math.clamp(tail, -1, Integer.MAX_VALUE),
+                fields.get("since") instanceof String since ? Optional.of(time(since)) : Optional.empty(),
+                follow,
+                screen(fields),
+                Boolean.TRUE.equals(fields.get("attach")),
+                fields.get("machine") instanceof List<?> order ? texts(order) : List.of());
+    }
+
+    private static List<String> texts(List<?> words) {
+        return words.stream().map(String::valueOf).toList();
+    }
+
+    private static Optional<Screen> screen(Map<?, ?> fields) {
+        return fields.get("terminal") instanceof String type
+                        && fields.get("columns") instanceof Long columns
+                        && fields.get("rows") instanceof Long rows
+                ? Optional.of(new Screen(type, Math.clamp(columns, 1, MOST), Math.clamp(rows, 1, MOST)))
+                : Optional.empty();
+    }
+
+    private static Instant time(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("This is no time: " + text, e);
+        }
+    }
+}

@@ -1,0 +1,405 @@
+package network.mycelium.containers.provider.run;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import network.mycelium.component.InstanceHealth.Health;
+import network.mycelium.component.InstanceHealth.State;
+import network.mycelium.component.state.StateUnavailableException;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Update.Strategy;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.secret.Handed;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.RuntimeFault;
+
+/// One deployment on this node: a thread that makes what runs what should run. Two containers of it are there while one
+/// takes the other's place.
+final class DeploymentReconciler {
+    private static final Logger LOG = System.getLogger(DeploymentReconciler.class.getName());
+    /// Others hear within that time that a container is not to be used any more.
+    private static final Duration DRAIN = Duration.ofSeconds(3);
+    /// The same while another serves already: nobody waits for the end of the old one, so that a node which hears late
+    /// loses no request.
+    private static final Duration REPLACED = Duration.ofSeconds(10);
+    /// How often it is looked at when nobody tells anything; what happens to containers is told.
+    private static final Duration LOOK = Duration.ofSeconds(5);
+
+    private static final Duration SOON = Duration.ofMillis(250);
+    private static final Duration STAND_BY = Duration.ofSeconds(1);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final int MOST_DOUBLED = 6;
+
+    private final String instance;
+    private final Maker maker;
+    private final Replicas replicas;
+    private final Runnable changed;
+    private final Thread thread;
+    private final List<Running> running = new CopyOnWriteArrayList<>();
+
+    /// The document that should run; null for none. Guarded by this, as all below.
+    private String wanted;
+    private boolean ending;
+    private boolean news = true;
+    private boolean stale;
+    private boolean held;
+    private boolean ended;
+    private Thread waiting;
+
+    private volatile Health health;
+    private int failures;
+    private long retry = System.nanoTime();
+
+    /// @param before the one that ends first; null if there is none
+    /// @param changed called after each change to what others see
+    DeploymentReconciler(
+            String instance,
+            String document,
+            DeploymentReconciler before,
+            Maker maker,
+            Replicas replicas,
+            Runnable changed) {
+        this.instance = instance;
+        this.wanted = document;
+        this.maker = maker;
+        this.replicas = replicas;
+        this.changed = changed;
+        this.health = new Health(State.STARTING, "", document);
+        this.thread = Thread.ofVirtual().name("container-" + instance).unstarted(() -> run(before));
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /// @param document null if it should not run here any more
+    /// @return false if it has ended: then another one is needed
+    synchronized boolean want(String document) {
+        if (ending) {
+            return false;
+        }
+        if (document == null ? wanted != null : !document.equals(wanted)) {
+            wanted = document;
+            if (document != null) {
+                health = new Health(State.STARTING, "", document);
+            }
+            if (waiting != null) {
+                waiting.interrupt();
+            }
+        }
+        look();
+        return true;
+    }
+
+    /// Something happened to one of its containers, or to those of others.
+    synchronized void look() {
+        news = true;
+        notifyAll();
+    }
+
+    /// Has the container started anew, or stay stopped until that.
+    synchronized void restart(boolean stopped) {
+        stale = true;
+        held = stopped;
+        look();
+    }
+
+    /// Ends all of it now, and waits for that.
+    void close() throws InterruptedException {
+        synchronized (this) {
+            ending = true;
+            if (waiting != null) {
+                waiting.interrupt();
+            }
+            look();
+        }
+        thread.join();
+    }
+
+    Health health() {
+        return health;
+    }
+
+    List<Running> running() {
+        return running;
+    }
+
+    /// Whether it does something still.
+    synchronized boolean isThere() {
+        return !ended;
+    }
+
+    private void run(DeploymentReconciler before) {
+        try {
+            if (before != null) {
+                before.thread.join();
+            }
+            adopt();
+            while (true) {
+                String document = next();
+                Duration pause = step(document);
+                changed.run();
+                if (!pause(pause)) {
+                    return;
+                }
+            }
+        } catch (InterruptedException e) {
+            LOG.log(Level.DEBUG, "{0} ends", instance);
+        } finally {
+            synchronized (this) {
+                ending = true;
+            }
+            running.forEach(Running::close);
+            running.clear();
+            maker.left(instance);
+            synchronized (this) {
+                ended = true;
+            }
+            changed.run();
+        }
+    }
+
+    private synchronized String next() {
+        news = false;
+        return wanted;
+    }
+
+    /// @return false if nothing is left to do
+    private synchronized boolean pause(Duration limit) throws InterruptedException {
+        if (!ending && wanted == null && running.isEmpty()) {
+            ending = true;
+        }
+        long until = System.nanoTime() + limit.toNanos();
+        for (long left; !ending && !news && (left = until - System.nanoTime()) > 0; ) {
+            wait(Math.max(1, left / 1_000_000));
+        }
+        return !ending;
+    }
+
+    /// What ran before this process began goes on.
+    private void adopt() throws InterruptedException {
+        try {
+            during(() -> maker.found(instance)).forEach(this::adopt);
+        } catch (InterruptedException e) {
+            throwIfEnding(e);
+        } catch (Exception e) {
+            LOG.log(Level.DEBUG, "nothing runs here", e);
+        }
+    }
+
+    private synchronized void throwIfEnding(InterruptedException e) throws InterruptedException {
+        if (ending) {
+            throw e;
+        }
+    }
+
+    private void adopt(Container container) {
+        String document = container.labels().getOrDefault(Specs.DOCUMENT, "");
+        try {
+            Deployment deployment = Document.parse(document).deployment();
+            running.add(maker.adopt(container, deployment, this::given));
+            LOG.log(Level.INFO, "{0} runs on in {1}", instance, container.id());
+        } catch (Exception e) {
+            LOG.log(Level.WARNING, "{0} starts anew: {1}", instance, e.getMessage());
+        }
+    }
+
+    /// @return how long nothing need be done
+    private Duration step(String document) throws InterruptedException {
+        if (isStale()) {
+            withdraw(running, Duration.ZERO);
+        }
+        clear();
+        if (document == null) {
+            withdraw(running, DRAIN);
+            return running.isEmpty() ? Duration.ZERO : SOON;
+        }
+        Deployment deployment;
+        try {
+            deployment = Document.parse(document).deployment();
+        } catch (IllegalArgumentException e) {
+            return failed(State.FAILED, e, document);
+        }
+        Running current = running.stream()
+                .filter(each -> !each.isWithdrawn()
+                        && each.deployment().container().equals(deployment.container())
+                        && !replicas.isDoubled(deployment, each.number()))
+                .findFirst()
+                .orElse(null);
+        if (current == null) {
+            if (isHeld()) {
+                health = new Health(State.FAILED, "stopped by an operator; `container restart` starts it", document);
+                return LOOK;
+            }
+            return begin(deployment, document);
+        }
+        current.deployment(deployment);
+        return observe(current, document);
+    }
+
+    private synchronized boolean isStale() {
+        boolean is = stale;
+        stale = false;
+        return is;
+    }
+
+    private synchronized boolean isHeld() {
+        return held;
+    }
+
+    private void withdraw(List<Running> which, Duration drain) {
+        long end = System.nanoTime() + drain.toNanos();
+        which.forEach(each -> each.withdraw(end));
+        changed.run();
+        if (drain.isZero()) {
+            clear();
+        }
+    }
+
+    /// Ends those that nobody uses any more.
+    private void clear() {
+        endWithdrawn(each -> each.left() <= 0);
+    }
+
+    private void endWithdrawn(Predicate<Running> which) {
+        List<Running> ended = running.stream()
+                .filter(each -> each.isWithdrawn() && which.test(each))
+                .toList();
+        ended.forEach(each -> {
+            each.close();
+            running.remove(each);
+        });
+    }
+
+    private Duration begin(Deployment deployment, String document) throws InterruptedException {
+        long left = retry - System.nanoTime();
+        if (left > 0 && document.equals(health.runs()) && failures > 0) {
+            return Duration.ofNanos(left);
+        }
+        try {
+            if (!Replicas.isBeside(deployment)) {
+                withdraw(running, Duration.ZERO);
+            }
+            Running started = start(deployment, document);
+            running.add(started);
+            LOG.log(Level.INFO, "{0} runs in {1}", instance, started.container().id());
+            return observe(started, document);
+        } catch (InterruptedException e) {
+            // Something else is wanted.
+            throwIfEnding(e);
+            return Duration.ZERO;
+        } catch (StandsByException e) {
+            health = e.health(document);
+            return STAND_BY;
+        } catch (StateUnavailableException e) {
+            health = new Health(State.STARTING, e.getMessage(), document);
+            return STAND_BY;
+        } catch (UnfitException e) {
+            return failed(State.UNFIT, e, document);
+        } catch (LinkageError e) {
+            // Else nobody would ever hear why it does not start.
+            return failed(State.FAILED, new IllegalStateException("A part of this node is missing: " + e, e), document);
+        } catch (Exception | StackOverflowError e) {
+            return failed(State.FAILED, e, document);
+        }
+    }
+
+    private Running start(Deployment deployment, String document) throws Exception {
+        // One that was to end in a moment has the name that the new one gets.
+        endWithdrawn(each -> each.deployment().container().equals(deployment.container()));
+        int number = replicas.number(deployment);
+        try {
+            return maker.start(deployment, document, number, this::given, this::during);
+        } catch (UnfitException e) {
+            if (running.isEmpty()) {
+                throw e;
+            }
+            // There is room for one alone: the old one makes place.
+            withdraw(running, Duration.ZERO);
+            return maker.start(deployment, document, number, this::given, this::during);
+        }
+    }
+
+    private <T> T during(Callable<T> work) throws Exception {
+        synchronized (this) {
+            if (ending) {
+                throw new InterruptedException();
+            }
+            waiting = Thread.currentThread();
+        }
+        try {
+            return work.call();
+        } finally {
+            synchronized (this) {
+                waiting = null;
+                // It was meant for this work alone.
+                Thread.interrupted();
+            }
+        }
+    }
+
+    private void given(Handed.Change change) {
+        if (change == Handed.Change.TO_RESTART) {
+            LOG.log(Level.INFO, "{0} starts anew, for what it was given has changed", instance);
+            restart(false);
+            return;
+        }
+        for (Running each : running) {
+            try {
+                each.reload();
+            } catch (RuntimeFault e) {
+                LOG.log(Level.WARNING, "{0} is not told that its files changed: {1}", instance, e.getMessage());
+            }
+        }
+    }
+
+    private Duration failed(State state, Throwable e, String document) {
+        LOG.log(Level.DEBUG, "as it was", e);
+        return failed(state, e.getMessage() == null ? e.toString() : e.getMessage(), document);
+    }
+
+    private Duration failed(State state, String problem, String document) {
+        failures++;
+        Duration delay = FIRST_RETRY.multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLED));
+        retry = System.nanoTime() + delay.toNanos();
+        if (!problem.equals(health.problem())) {
+            LOG.log(Level.WARNING, "{0} does not start here: {1}", instance, problem);
+        }
+        health = new Health(state, problem, document);
+        return delay;
+    }
+
+    private Duration observe(Running current, String document) {
+        Health found = Verdict.of(current, document);
+        current.serve(Verdict.isReady(current), replicas.directory());
+        if (Verdict.isOver(current)) {
+            // A fence that ended, or an operator of the machine: whoever should run begins anew.
+            withdraw(List.of(current), Duration.ZERO);
+            return failed(State.FAILED, found.problem(), document);
+        }
+        health = found;
+        if (found.state() != State.HEALTHY) {
+            return SOON;
+        }
+        failures = 0;
+        retire(current);
+        return running.size() > 1 ? SOON : LOOK;
+    }
+
+    /// The new one serves: the old one goes, or waits until all others of the new revision serve, too.
+    private void retire(Running current) {
+        List<Running> others = running.stream()
+                .filter(each -> each != current && !each.isWithdrawn())
+                .toList();
+        boolean ready =
+                current.deployment().update().strategy() == Strategy.ROLLING || replicas.allServe(current.deployment());
+        if (!others.isEmpty() && ready) {
+            withdraw(others, REPLACED);
+        }
+    }
+}

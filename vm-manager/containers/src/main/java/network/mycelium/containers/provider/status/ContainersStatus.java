@@ -1,0 +1,135 @@
+package network.mycelium.containers.provider.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.component.InstanceHealth.State;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.machine.Endophytes;
+import network.mycelium.containers.provider.run.Deployments;
+import network.mycelium.containers.provider.serve.Services;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.Usage;
+import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.Metric.Sample;
+import network.mycelium.node.metrics.Metric.Type;
+import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.node.status.StatusLine;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/// How many containers run, what keeps others from it, and what all of them use.
+@Component
+public final class ContainersStatus implements StatusLine, HealthCheck, MetricSource {
+    private final Engine engine;
+    private final Deployments deployments;
+    private final Services services;
+    private final Endophytes endophytes;
+
+    @Activate
+    public ContainersStatus(
+            @Reference Engine engine,
+            @Reference Deployments deployments,
+            @Reference Services services,
+            @Reference Endophytes endophytes) {
+        this.engine = engine;
+        this.deployments = deployments;
+        this.services = services;
+        this.endophytes = endophytes;
+    }
+
+    @Override
+    public String name() {
+        return "containers";
+    }
+
+    @Override
+    public Object value() {
+        long healthy = deployments.instances().values().stream()
+                .filter(each -> each.state() == State.HEALTHY)
+                .count();
+        return engine.problem()
+                .orElseGet(() -> "%d of %d serve, %d services are known"
+                        .formatted(
+                                healthy,
+                                deployments.instances().size(),
+                                services.all().size()));
+    }
+
+    @Override
+    public Finding look() {
+        List<Problem> problems = new ArrayList<>();
+        engine.problem()
+                .ifPresent(why -> problems.add(new Problem(
+                        "this node runs no containers: " + why,
+                        "see `component info containers` for what that takes; others run them meanwhile")));
+        deployments.instances().forEach((instance, health) -> {
+            if (health.state() == State.FAILED || health.state() == State.UNFIT) {
+                problems.add(new Problem(
+                        "%s does not serve here: %s".formatted(instance, health.problem()),
+                        "look at `container logs %s`".formatted(instance)));
+            }
+        });
+        endophytes
+                .problems()
+                .forEach((instance, why) -> problems.add(new Problem(
+                        "%s would not survive this node: %s".formatted(instance, why),
+                        "a copy is tried again and again; `ram status` shows those that there are")));
+        services.problems()
+                .forEach((service, why) -> problems.add(new Problem(
+                        "%s is not reached from this node: %s".formatted(service, why),
+                        "look who else uses that address or port on this machine")));
+        return new Finding(value().toString(), problems);
+    }
+
+    @Override
+    public List<Metric> read() {
+        List<Sample> memory = new ArrayList<>();
+        List<Sample> processors = new ArrayList<>();
+        List<Sample> killed = new ArrayList<>();
+        List<Sample> restarts = new ArrayList<>();
+        for (Container container : engine.partsNow().stream()
+                .flatMap(parts -> parts.runtime().containers().stream())
+                .toList()) {
+            Map<String, String> label = Map.of("container", container.id());
+            Usage usage = container.usage();
+            memory.add(new Sample("", label, usage.memoryBytes()));
+            processors.add(new Sample("", label, usage.processorTime().toNanos() / 1e9));
+            killed.add(new Sample("", label, usage.outOfMemory()));
+            restarts.add(new Sample("", label, container.restarts()));
+        }
+        List<Sample> connections = new ArrayList<>();
+        List<Sample> failures = new ArrayList<>();
+        services.usage().forEach((service, usage) -> {
+            Map<String, String> label = Map.of("service", service);
+            connections.add(new Sample("", label, usage.connections()));
+            failures.add(new Sample("", label, usage.failures()));
+        });
+        return List.of(
+                new Metric("mycelium_container_memory_bytes", Type.GAUGE, "What containers use.", memory),
+                new Metric(
+                        "mycelium_container_processor_seconds_total",
+                        Type.COUNTER,
+                        "Time of processors that containers took since their start.",
+                        processors),
+                new Metric(
+                        "mycelium_container_out_of_memory_total",
+                        Type.COUNTER,
+                        "Programs that wanted more memory than their container may have.",
+                        killed),
+                new Metric("mycelium_container_restarts_total", Type.COUNTER, "Restarts of containers.", restarts),
+                new Metric("mycelium_service_connections", Type.GAUGE, "Open on this node.", connections),
+                new Metric(
+                        "mycelium_service_failures_total",
+                        Type.COUNTER,
+                        "Connections on this node that found no replica.",
+                        failures),
+                new Metric(
+                        "mycelium_service_bytes_total",
+                        Type.COUNTER,
+                        "Carried by this node for services, in both directions.",
+                        List.of(new Sample("", Map.of(), services.bytes()))));
+    }
+}

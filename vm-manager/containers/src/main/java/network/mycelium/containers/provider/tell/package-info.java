@@ -1,2 +1,0 @@
-/// What a node tells of its containers: status, health, metrics.
-package network.mycelium.containers.provider.tell;

@@ -1,0 +1,84 @@
+package network.mycelium.containers.machines.qemu.program;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import network.mycelium.containers.runtime.Settings;
+import network.mycelium.containers.runtime.spec.Limits;
+import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.containers.runtime.supervise.Folders;
+
+/// Starts the smallest system, as machines are started. KVM may be there, and yet fail at the first page table or
+/// interrupt, as in some virtual machines.
+///
+/// @param folder for what runs; removed again
+record KvmProbe(Path folder, Settings settings) {
+    private static final String KVM = "/dev/kvm";
+    private static final int SECTOR = 512;
+    /// QEMU's BIOS starts from no smaller disk.
+    private static final int DISK = 1 << 20;
+
+    /// What the system tells the device that ends QEMU, which makes this exit code of it.
+    private static final int WORKS = 65;
+
+    /// It takes 0.2 s; more on a busy host.
+    private static final int LONGEST = 20;
+
+    /// KVM that works does it at once, and one that does not hangs.
+    private static final int LONGEST_KVM = 5;
+
+    Qemu run(String program) throws IOException {
+        try {
+            String said = cell(LONGEST, List.of(program, "--version"), List.of(), List.of())
+                    .said();
+            if (Files.exists(Path.of(KVM))) {
+                Qemu accelerated = Qemu.of(program, said, "kvm");
+                if (boot(accelerated, LONGEST_KVM, List.of(KVM)).exitCode() == WORKS) {
+                    return accelerated;
+                }
+            }
+            Qemu translating = Qemu.of(program, said, Qemu.TRANSLATION);
+            QemuSandbox.Result result = boot(translating, LONGEST, List.of());
+            if (result.exitCode() != WORKS) {
+                throw new IOException("QEMU starts no machine here: " + result.lastLine());
+            }
+            return translating;
+        } finally {
+            Folders.remove(folder);
+        }
+    }
+
+    private QemuSandbox.Result boot(Qemu qemu, int seconds, List<String> devices) throws IOException {
+        Path disk = Files.write(Files.createDirectories(folder).resolve("disk"), disk());
+        var command = new ArrayList<>(List.of(qemu.program()));
+        command.addAll(qemu.hardware());
+        command.addAll(List.of("-m", "16M", "-device", "isa-debug-exit,iobase=0xf4,iosize=4"));
+        command.addAll(List.of("-drive", "if=virtio,format=raw,read-only=on,file=/disk"));
+        return cell(seconds, command, List.of(new Mount(disk, "/disk", true, false)), devices);
+    }
+
+    private QemuSandbox.Result cell(int seconds, List<String> command, List<Mount> given, List<String> devices)
+            throws IOException {
+        return QemuSandbox.run(
+                folder.resolve("cell"), settings, seconds, command, given, new Limits(256 << 20, 0, 64, devices));
+    }
+
+    private static byte[] disk() throws IOException {
+        try (var in = KvmProbe.class.getResourceAsStream("trial.hex")) {
+            var digits = new StringBuilder();
+            new String(in.readAllBytes(), StandardCharsets.US_ASCII)
+                    .lines()
+                    .map(line -> line.split(";", 2)[0].replace(" ", ""))
+                    .forEach(digits::append);
+            byte[] disk = Arrays.copyOf(HexFormat.of().parseHex(digits), DISK);
+            disk[SECTOR - 2] = 0x55;
+            disk[SECTOR - 1] = (byte) 0xaa;
+            return disk;
+        }
+    }
+}
