@@ -93,7 +93,7 @@ public final class NetworkDirector implements Director {
     private final long booted;
     /// There while this node belongs to a network.
     private final Path genesis;
-    private final Looks looks;
+    private final ReconcileLoop looks;
     private final long startedNanos = System.nanoTime();
     private final List<AutoCloseable> listening = new ArrayList<>();
     private final DirectionNews news = new DirectionNews();
@@ -130,7 +130,7 @@ public final class NetworkDirector implements Director {
             @Reference NodeLedger ledger) {
         this.ledger = ledger;
         this.host = host;
-        this.looks = new Looks(this::look, heap::exhausted);
+        this.looks = new ReconcileLoop(this::look, heap::exhausted);
         this.identity = identity;
         this.statements = statements;
         this.desired = new DesiredState(statements);

@@ -74,7 +74,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     private final Events events = new Events();
     private final Runtimes runtimes = new Runtimes(System::currentTimeMillis);
     private final Changes changes;
-    private final Care care;
+    private final ComponentRecovery care;
     private final Directed directed;
     private final BundledComponents bundled;
     private final Supervisor supervisor;
@@ -119,7 +119,8 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         this.bundled = new BundledComponents(index, changes);
         store.retain("components", List.copyOf(changes.set().bundles().keySet()));
         bundled.upgradeAtBoot(installed, fetcher, Files.exists(state.resolve("network/genesis")));
-        this.care = new Care(context, changes, runner, fetcher, installed, readiness, System::currentTimeMillis);
+        this.care = new ComponentRecovery(
+                context, changes, runner, fetcher, installed, readiness, System::currentTimeMillis);
         this.directed = new Directed(context, configurations, changes, installed, fetcher, store);
         directed.holdBack();
         store.retain("components", List.copyOf(changes.set().bundles().keySet()));

@@ -58,7 +58,7 @@ final class Workbench implements AutoCloseable {
     final Planner planner;
     final ChangeRunner runner;
     final Changes changes;
-    final Care care;
+    final ComponentRecovery care;
     private final Path repository;
     Duration startTimeout = Duration.ofSeconds(30);
     Duration stopTimeout = Duration.ofSeconds(30);
@@ -95,7 +95,7 @@ final class Workbench implements AutoCloseable {
         this.planner = new Planner(index, store, installed);
         this.runner = new ChangeRunner(context, store, fetcher, installed, readiness, journal, events, () -> ready);
         this.changes = new Changes(planner, runner, journal, runtimes, events);
-        this.care = new Care(context, changes, runner, fetcher, installed, readiness, () -> 1000);
+        this.care = new ComponentRecovery(context, changes, runner, fetcher, installed, readiness, () -> 1000);
         events.add(told::add);
         // What an earlier workbench has published in the same home.
         if (Files.exists(repository)) {

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.core.swim.message.Version;
 import network.mycelium.identity.provider.presence.SwimStreams;
 import network.mycelium.libp2p.PeerId;
@@ -77,7 +77,7 @@ public final class HostilePresence {
 
     /// The question for the word of a member, with its report.
     public static Message want(PeerId member) {
-        return new Message.Want(List.of(Place.of(member)), List.of());
+        return new Message.Want(List.of(RingPosition.of(member)), List.of());
     }
 
     /// Tells them until the other one has dealt with them, and with all that it heard before: it gives back a word that
@@ -100,13 +100,13 @@ public final class HostilePresence {
         byte[] hash = Alive.hash(told);
         var version = new Version(Long.MAX_VALUE, INCARNATIONS.incrementAndGet());
         byte[] signature = node.envelopes.seal(Alive.DOMAIN, TYPE, Alive.payload(version, hash));
-        return new Alive(Place.of(node.swarm.id()), version, hash, Optional.of(told), signature);
+        return new Alive(RingPosition.of(node.swarm.id()), version, hash, Optional.of(told), signature);
     }
 
     /// The words of a member that it was told so far, the oldest first.
     public List<Alive> recorded(PeerId member) {
         return recorded.stream()
-                .filter(word -> word.place() == Place.of(member))
+                .filter(word -> word.place() == RingPosition.of(member))
                 .toList();
     }
 }

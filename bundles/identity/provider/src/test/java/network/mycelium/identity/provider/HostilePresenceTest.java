@@ -12,7 +12,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.core.swim.message.Suspicion;
 import network.mycelium.identity.core.swim.message.Version;
 import network.mycelium.identity.provider.presence.SwimStreams;
@@ -70,7 +70,7 @@ class HostilePresenceTest extends TestNodes {
 
     @Test
     void the_death_of_another_is_neither_forged_nor_said_alone() throws Exception {
-        long place = Place.of(victim.swarm.id());
+        long place = RingPosition.of(victim.swarm.id());
         long run = Long.parseLong(Files.readString(victim.folder.resolve("runs")));
         for (int i = 1; i <= 20; i++) {
             var version = new Version(run, i);
@@ -78,7 +78,8 @@ class HostilePresenceTest extends TestNodes {
             for (Envelopes by : List.of(hostile.envelopes, Keys.envelopes(5))) {
                 byte[] signature = by.seal(Suspicion.DOMAIN, TYPE, payload);
                 liar.tell(new Message.News(
-                        List.of(), List.of(new Suspicion(place, version, Map.of(Place.of(by.self()), signature)))));
+                        List.of(),
+                        List.of(new Suspicion(place, version, Map.of(RingPosition.of(by.self()), signature)))));
             }
         }
         heard();

@@ -21,8 +21,8 @@ import network.mycelium.identity.core.seed.SeedText;
 import network.mycelium.identity.core.store.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.seed.NetworkSeeds;
+import network.mycelium.identity.provider.seed.SeedRejoin;
 import network.mycelium.identity.provider.seed.SeedServer;
-import network.mycelium.identity.provider.seed.WayBack;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.node.command.Access;
@@ -310,7 +310,7 @@ class SeedSporesTest extends TestNodes {
         member.folder.resolve("issuer").toFile().delete();
         assertThat(member.isConnectedTo(founder)).isFalse();
         seeds(founder).write(file(), "", say(founder));
-        try (var back = new WayBack(seeds(member), member.identity, member.swarm)) {
+        try (var back = new SeedRejoin(seeds(member), member.identity, member.swarm)) {
             back.look();
             await().until(() -> member.isConnectedTo(founder));
         }

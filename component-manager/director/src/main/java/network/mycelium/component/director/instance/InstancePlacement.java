@@ -27,7 +27,7 @@ public final class InstancePlacement {
     private static final int MEMBERS_A_MOVE = 8;
 
     private final List<Site> sites;
-    private final Map<String, Wish> wishes = new TreeMap<>();
+    private final Map<String, PlacementRequest> wishes = new TreeMap<>();
     private final Map<String, Site> byPeer = new HashMap<>();
 
     /// Of instances that have stored nothing yet.
@@ -44,9 +44,9 @@ public final class InstancePlacement {
                 .map(Site::new)
                 .toList();
         sites.forEach(site -> byPeer.put(site.member.peer(), site));
-        instances.forEach(one -> wishes.put(one.key(), new Wish(one, selected(one), state.pin(one))));
+        instances.forEach(one -> wishes.put(one.key(), new PlacementRequest(one, selected(one), state.pin(one))));
         reckon();
-        Map<Integer, List<Wish>> classes = new TreeMap<>(Comparator.reverseOrder());
+        Map<Integer, List<PlacementRequest>> classes = new TreeMap<>(Comparator.reverseOrder());
         wishes.values()
                 .forEach(wish -> classes.computeIfAbsent(wish.directive.priority(), p -> new ArrayList<>())
                         .add(wish));
@@ -64,7 +64,7 @@ public final class InstancePlacement {
     private void reckon() {
         for (Site site : sites) {
             for (String key : site.held()) {
-                Wish wish = wishes.get(key);
+                PlacementRequest wish = wishes.get(key);
                 if (wish != null) {
                     site.taken.add(wish.directive.needs());
                     site.load(site.share(wish.directive));
@@ -74,10 +74,10 @@ public final class InstancePlacement {
     }
 
     /// Each gets one place in turn, so that none goes without where others have many.
-    private void place(List<Wish> alike) {
+    private void place(List<PlacementRequest> alike) {
         alike.forEach(wish -> wish.keepWithData(byPeer));
-        alike.forEach(Wish::keep);
-        List<Wish> open = new ArrayList<>(alike);
+        alike.forEach(PlacementRequest::keep);
+        List<PlacementRequest> open = new ArrayList<>(alike);
         while (!open.isEmpty()) {
             open.removeIf(wish -> wish.sites.size() >= wish.wanted() || !wish.fill());
         }
@@ -85,8 +85,8 @@ public final class InstancePlacement {
 
     private void rebalance() {
         int moves = Math.min(MAX_MOVES, 1 + sites.size() / MEMBERS_A_MOVE)
-                - wishes.values().stream().mapToInt(Wish::underWay).sum();
-        for (Wish wish : wishes.values()) {
+                - wishes.values().stream().mapToInt(PlacementRequest::underWay).sum();
+        for (PlacementRequest wish : wishes.values()) {
             if (moves > 0 && wish.isSettled() && wish.improve()) {
                 moves--;
             }
@@ -95,7 +95,7 @@ public final class InstancePlacement {
 
     /// The peer ids of the members on which an instance should run.
     public List<String> of(String key) {
-        Wish wish = wishes.get(key);
+        PlacementRequest wish = wishes.get(key);
         return wish == null
                 ? List.of()
                 : wish.sites.stream().map(site -> site.member.peer()).toList();
@@ -105,7 +105,7 @@ public final class InstancePlacement {
     public Optional<String> destination(String key) {
         return Optional.ofNullable(wishes.get(key))
                 .filter(wish -> wish.pin.isPresent())
-                .flatMap(Wish::destination)
+                .flatMap(PlacementRequest::destination)
                 .map(site -> site.member.peer());
     }
 
@@ -116,13 +116,13 @@ public final class InstancePlacement {
 
     /// Whether nodes that could run an instance have no capacity for it.
     boolean lacksRoom(String key) {
-        Wish wish = wishes.get(key);
+        PlacementRequest wish = wishes.get(key);
         return wish != null && wish.sites.size() < wish.wanted();
     }
 
     /// Whether this directive is among those that were placed.
     boolean knows(Directive directive) {
-        Wish wish = wishes.get(directive.key());
+        PlacementRequest wish = wishes.get(directive.key());
         return wish != null && wish.directive.equals(directive);
     }
 
@@ -141,21 +141,21 @@ public final class InstancePlacement {
 
     /// Whether as many run it well as should, so that another place would be a move.
     public boolean isServed(String key) {
-        Wish wish = wishes.get(key);
+        PlacementRequest wish = wishes.get(key);
         return wish != null
                 && wish.holders().filter(site -> site.isHealthy(key)).count() >= wish.wanted();
     }
 
     /// Whether it runs well wherever it should.
     public boolean isWellPlaced(String key) {
-        Wish wish = wishes.get(key);
+        PlacementRequest wish = wishes.get(key);
         return wish == null
                 || wish.sites.size() >= wish.wanted() && wish.sites.stream().allMatch(site -> site.isHealthy(key));
     }
 
     /// Why a member that an instance selects is among those that run it, or is not.
     String why(String key, String peer) {
-        Wish wish = wishes.get(key);
+        PlacementRequest wish = wishes.get(key);
         Site site = byPeer.get(peer);
         if (site == null) {
             return "its version takes no instances";

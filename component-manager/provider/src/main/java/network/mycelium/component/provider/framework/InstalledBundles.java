@@ -297,7 +297,7 @@ public final class InstalledBundles {
     ///
     /// @return what went wrong, in words
     public List<String> remove(List<Bundle> bundles) {
-        return WholeCall.run("component-removal", () -> removeAll(bundles));
+        return UninterruptibleCall.run("component-removal", () -> removeAll(bundles));
     }
 
     private List<String> removeAll(List<Bundle> bundles) {
@@ -355,7 +355,7 @@ public final class InstalledBundles {
         if (stuck().stream().anyMatch(wiring().getDependencyClosure(bundles)::contains)) {
             return "a bundle that uses them does not stop";
         }
-        return WholeCall.run("component-rewiring", () -> {
+        return UninterruptibleCall.run("component-rewiring", () -> {
             boolean done = awaitRefresh(bundles);
             refresh(List.of());
             return done ? "" : "the framework did not refresh them within " + seconds(stopTimeout.get());

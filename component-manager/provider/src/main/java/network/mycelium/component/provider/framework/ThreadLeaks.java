@@ -56,7 +56,7 @@ public final class ThreadLeaks {
 
     /// Names of the threads that are still there, and do not end in a moment.
     public List<String> find() {
-        return WholeCall.run("thread leaks", this::search);
+        return UninterruptibleCall.run("thread leaks", this::search);
     }
 
     private List<String> search() {

@@ -14,7 +14,7 @@ final class Inbox {
     private final Neighbours neighbours;
     private final News news;
     private final Intake intake;
-    private final OwnWord own;
+    private final LocalMemberState own;
     private final Output output;
 
     Inbox(
@@ -24,7 +24,7 @@ final class Inbox {
             Neighbours neighbours,
             News news,
             Intake intake,
-            OwnWord own,
+            LocalMemberState own,
             Output output) {
         this.self = self;
         this.members = members;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.core.swim.message.Version;
 
 /// The last word of each member, in the order of their places, which is a ring; and a sum for each part of it, by which
@@ -77,15 +77,15 @@ final class Members {
     void mark(long place, boolean suspected) {
         get(place)
                 .ifPresent(alive ->
-                        sums[part(place)] += (suspected ? 1 : -1) * Place.mix(~weight(alive.version()) ^ place));
+                        sums[part(place)] += (suspected ? 1 : -1) * RingPosition.mix(~weight(alive.version()) ^ place));
     }
 
     private void add(long place, Version version, int sign) {
-        sums[part(place)] += sign * Place.mix(place ^ weight(version));
+        sums[part(place)] += sign * RingPosition.mix(place ^ weight(version));
     }
 
     private static long weight(Version version) {
-        return Place.mix(version.run() * 31 + version.incarnation());
+        return RingPosition.mix(version.run() * 31 + version.incarnation());
     }
 
     static int part(long place) {
@@ -100,7 +100,7 @@ final class Members {
     long sum() {
         long sum = 0;
         for (long one : sums) {
-            sum = Place.mix(sum ^ one);
+            sum = RingPosition.mix(sum ^ one);
         }
         return sum == 0 ? 1 : sum;
     }

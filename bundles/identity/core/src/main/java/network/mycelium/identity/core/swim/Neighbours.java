@@ -11,7 +11,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 
 /// With whom this node has links, whom it watches, and whom of these it misses.
 final class Neighbours {
@@ -100,7 +100,7 @@ final class Neighbours {
         var heaviest = new PriorityQueue<Weighed>(Comparator.comparingLong(Weighed::weight));
         for (Alive alive : members.all()) {
             long place = alive.place();
-            long weight = Place.mix(self ^ place);
+            long weight = RingPosition.mix(self ^ place);
             if ((heaviest.size() < FAR || weight > heaviest.peek().weight)
                     && place != self
                     && !near.contains(place)

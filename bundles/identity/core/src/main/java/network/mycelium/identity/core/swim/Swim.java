@@ -27,7 +27,7 @@ public final class Swim {
     private final Suspicions suspicions;
     private final Neighbours neighbours;
     private final News news;
-    private final OwnWord own;
+    private final LocalMemberState own;
     private final Intake intake;
     private final Inbox inbox;
     private long lastTick;
@@ -44,7 +44,7 @@ public final class Swim {
         this.suspicions = new Suspicions(self, timing, members, signatures);
         this.neighbours = new Neighbours(self, timing, members, suspicions, output);
         this.news = new News(self, members, suspicions, neighbours, output);
-        this.own = new OwnWord(self, report, signatures, members, news);
+        this.own = new LocalMemberState(self, report, signatures, members, news);
         this.intake = new Intake(members, news, signatures);
         this.inbox = new Inbox(self, members, suspicions, neighbours, news, intake, own, output);
         own.say(new Version(run, 1), now);

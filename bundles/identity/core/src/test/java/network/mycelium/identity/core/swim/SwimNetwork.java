@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.simulation.Links;
 import network.mycelium.simulation.Simulation;
 
@@ -80,7 +80,7 @@ final class SwimNetwork {
 
         private Node(int number) {
             this.number = number;
-            this.place = Place.mix(number + 1);
+            this.place = RingPosition.mix(number + 1);
         }
 
         void start() {
@@ -116,7 +116,7 @@ final class SwimNetwork {
                     .filter(other -> !linked.contains(other))
                     .forEach(this::dial);
             List<Long> dead = swim.dead();
-            if (Reunion.isDue(nodes.size() - dead.size(), dead.size(), simulation.random())) {
+            if (PartitionProbe.isDue(nodes.size() - dead.size(), dead.size(), simulation.random())) {
                 dial(byPlace.get(dead.get(simulation.random().nextInt(dead.size()))));
             }
         }
@@ -219,7 +219,7 @@ final class SwimNetwork {
 
     /// As good as one where nobody is able to make another's.
     static byte[] signature(String domain, long signer, byte[] payload) {
-        long sum = Place.mix(signer + domain.hashCode() * 31L + Arrays.hashCode(payload));
+        long sum = RingPosition.mix(signer + domain.hashCode() * 31L + Arrays.hashCode(payload));
         return java.nio.ByteBuffer.allocate(Long.BYTES).putLong(sum).array();
     }
 }

@@ -21,7 +21,7 @@ import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.document.Charter;
-import network.mycelium.identity.provider.seed.Place;
+import network.mycelium.identity.provider.seed.SeedLocation;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
@@ -286,7 +286,7 @@ public final class MembershipCommands implements CommandGroup {
     }
 
     private static String seed(URI place) throws IOException {
-        return Place.of(place, "")
+        return SeedLocation.of(place, "")
                 .read()
                 .text()
                 .orElseThrow(() -> new IOException("There is no seed spore at " + place));

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.Presence;
-import network.mycelium.identity.core.swim.Reunion;
+import network.mycelium.identity.core.swim.PartitionProbe;
 import network.mycelium.identity.provider.presence.SwimPresence;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
@@ -96,7 +96,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
         List<Member> dead = missing.stream()
                 .filter(member -> !living.contains(member.peer()))
                 .toList();
-        int back = Reunion.isDue(living.size(), dead.size(), random) ? 1 : 0;
+        int back = PartitionProbe.isDue(living.size(), dead.size(), random) ? 1 : 0;
         return Stream.of(
                         missing.stream().filter(member -> wanted.contains(member.peer())),
                         missing.stream().limit(few),

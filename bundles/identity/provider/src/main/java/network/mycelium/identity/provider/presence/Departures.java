@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.provider.documents.DocumentFile;
 import network.mycelium.libp2p.PeerId;
 
@@ -45,7 +45,7 @@ final class Departures {
     }
 
     boolean contains(PeerId peer) {
-        return !words.isEmpty() && words.containsKey(Place.of(peer));
+        return !words.isEmpty() && words.containsKey(RingPosition.of(peer));
     }
 
     /// @param left whether the member's latest word says that it has left

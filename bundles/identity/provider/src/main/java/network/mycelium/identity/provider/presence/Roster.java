@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import network.mycelium.identity.core.swim.Signatures;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 
@@ -28,7 +28,7 @@ final class Roster implements Signatures {
     /// One thread at a time.
     void refresh() {
         Map<Long, PeerId> now = new HashMap<>();
-        members.get().forEach(peer -> now.put(Place.of(peer), peer));
+        members.get().forEach(peer -> now.put(RingPosition.of(peer), peer));
         places = now;
     }
 

@@ -17,7 +17,7 @@ import network.mycelium.identity.core.swim.Swim;
 import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.provider.audit.AuditHeads;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -38,7 +38,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     private final AuditHeads heads;
     private final Roster roster;
     private final SwimStreams streams;
-    private final LastWords lastWords;
+    private final MemberTombstones memberTombstones;
     private final Supplier<byte[]> telling;
     private final Supplier<Timing> timing;
     private final Runnable listener;
@@ -72,11 +72,17 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         this.telling = telling;
         this.listener = listener;
         this.told = telling.get();
-        this.lastWords = new LastWords(folder);
-        this.streams = new SwimStreams(peer -> roster.isMember(Place.of(peer)), heads, clock, this);
+        this.memberTombstones = new MemberTombstones(folder);
+        this.streams = new SwimStreams(peer -> roster.isMember(RingPosition.of(peer)), heads, clock, this);
         this.swim = new Swim(
-                Place.of(host.id()), lastWords.nextRun(clock.millis()), told, timing.get(), roster, this, now());
-        lastWords.all().forEach((peer, version) -> swim.remember(Place.of(peer), version));
+                RingPosition.of(host.id()),
+                memberTombstones.nextRun(clock.millis()),
+                told,
+                timing.get(),
+                roster,
+                this,
+                now());
+        memberTombstones.all().forEach((peer, version) -> swim.remember(RingPosition.of(peer), version));
         this.thread = Thread.ofVirtual().name("presence").unstarted(this::run);
     }
 
@@ -101,21 +107,21 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     @Override
     public void linked(PeerId peer) {
         synchronized (swim) {
-            swim.linked(Place.of(peer), now());
+            swim.linked(RingPosition.of(peer), now());
         }
     }
 
     @Override
     public void unlinked(PeerId peer) {
         synchronized (swim) {
-            swim.unlinked(Place.of(peer));
+            swim.unlinked(RingPosition.of(peer));
         }
     }
 
     @Override
     public void received(PeerId from, Message message) {
         synchronized (swim) {
-            swim.receive(Place.of(from), message, now());
+            swim.receive(RingPosition.of(from), message, now());
         }
     }
 
@@ -127,7 +133,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
 
     void refused(PeerId peer) {
         synchronized (swim) {
-            swim.refused(Place.of(peer));
+            swim.refused(RingPosition.of(peer));
         }
     }
 
@@ -207,11 +213,11 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             for (Alive word : swim.members()) {
                 PeerId peer = roster.places().get(word.place());
                 if (peer != null) {
-                    lastWords.note(peer, word.version(), swim.state(word.place(), now) == MemberState.DEAD);
+                    memberTombstones.note(peer, word.version(), swim.state(word.place(), now) == MemberState.DEAD);
                 }
             }
         }
-        lastWords.save();
+        memberTombstones.save();
         heads.save();
     }
 

@@ -22,7 +22,7 @@ import network.mycelium.identity.core.swim.MemberState;
 import network.mycelium.identity.core.swim.Swim;
 import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.swim.message.Alive;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.provider.audit.AuditHeads;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
@@ -80,7 +80,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     /// Forgets the departures of all other members.
     public void retainDepartures(Collection<PeerId> members) {
-        departures.retain(members.stream().map(Place::of).collect(Collectors.toSet()));
+        departures.retain(members.stream().map(RingPosition::of).collect(Collectors.toSet()));
     }
 
     /// Reports that this node leaves. Each member that has stored this closes its connections to this node.
@@ -91,7 +91,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     /// Whether a member's version understands compactions; empty if this node has no word of it.
     public Optional<Boolean> compacts(PeerId peer) {
-        return driver.ask((swim, now) -> swim.member(Place.of(peer)))
+        return driver.ask((swim, now) -> swim.member(RingPosition.of(peer)))
                 .map(word -> tellings.of(word).compacts());
     }
 
@@ -107,8 +107,8 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     private byte[] telling() {
         return (leaving
-                        ? new Telling(List.of(), new byte[0], true, true)
-                        : new Telling(host.addresses(), report, false, true))
+                        ? new MemberMetadata(List.of(), new byte[0], true, true)
+                        : new MemberMetadata(host.addresses(), report, false, true))
                 .toBytes();
     }
 
@@ -148,7 +148,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     /// Where a member said that it can be reached, whether it lives or not.
     public List<Multiaddr> addresses(PeerId peer) {
-        return driver.ask((swim, now) -> swim.member(Place.of(peer)))
+        return driver.ask((swim, now) -> swim.member(RingPosition.of(peer)))
                 .map(word -> tellings.of(word).addresses())
                 .orElse(List.of());
     }
@@ -171,7 +171,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
     public List<Present> present() {
         List<Present> all = new ArrayList<>();
         for (Living one : driver.ask(this::living)) {
-            Telling told = tellings.of(one.word);
+            MemberMetadata told = tellings.of(one.word);
             if (!told.left()) {
                 all.add(new Present(one.peer, told.addresses(), Duration.ofMillis(one.silence), told.report()));
             }
@@ -183,7 +183,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     @Override
     public State state(PeerId peer) {
-        long place = Place.of(peer);
+        long place = RingPosition.of(peer);
         return roster.isMember(place) && !hasLeft(peer)
                 ? State.valueOf(
                         driver.ask((swim, now) -> swim.state(place, now)).name())

@@ -60,7 +60,7 @@ public final class SwimStreams implements ProtocolHandler, ConnectionListener, L
 
     private byte[] withAside(byte[] message, Link link) {
         byte[] head = heads.own();
-        return new Aside(clock.millis(), link.isNews(head) ? head : new byte[0]).after(message);
+        return new Piggyback(clock.millis(), link.isNews(head) ? head : new byte[0]).after(message);
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class SwimStreams implements ProtocolHandler, ConnectionListener, L
     private void receive(PeerId from, byte[] bytes) {
         Message message = Codec.decode(bytes);
         if (message instanceof Message.Beat && bytes.length > 0) {
-            Aside aside = Aside.parse(bytes);
+            Piggyback aside = Piggyback.parse(bytes);
             if (aside.clock() != 0) {
                 clocks.heard(from, aside.clock());
             }

@@ -7,16 +7,17 @@ import network.mycelium.identity.core.swim.message.Alive;
 
 /// What members tell, read once for each word. Safe from any thread.
 final class Tellings {
-    private record Read(Alive word, Telling telling) {}
+    private record Read(Alive word, MemberMetadata telling) {}
 
     private final Map<Long, Read> all = new ConcurrentHashMap<>();
 
-    Telling of(Alive word) {
+    MemberMetadata of(Alive word) {
         return all.compute(
                         word.place(),
                         (place, before) -> before != null && before.word == word
                                 ? before
-                                : new Read(word, Telling.parse(word.report().orElseThrow())))
+                                : new Read(
+                                        word, MemberMetadata.parse(word.report().orElseThrow())))
                 .telling;
     }
 

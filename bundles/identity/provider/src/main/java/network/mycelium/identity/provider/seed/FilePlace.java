@@ -20,7 +20,7 @@ import network.mycelium.node.text.TextFile;
 /// the next one over it. A lock on a file that was replaced meanwhile is good for nothing, and does no harm: no
 /// text comes back, as each has a version of its own. An empty file is none, so the first writer makes one to
 /// lock.
-final class FilePlace implements Place {
+final class FilePlace implements SeedLocation {
     /// In a folder.
     static final String NAME = "mycelium.spore";
 
@@ -39,7 +39,7 @@ final class FilePlace implements Place {
 
     @Override
     public Found read() throws IOException {
-        return Place.timed(PATIENCE, () -> {
+        return SeedLocation.timed(PATIENCE, () -> {
             Path file = file();
             if (!Files.isDirectory(file.toAbsolutePath().getParent())) {
                 throw new IOException("there is no folder %s; is the medium in its place?"
@@ -59,7 +59,7 @@ final class FilePlace implements Place {
 
     @Override
     public boolean replace(Found found, String text) throws IOException {
-        return Place.timed(PATIENCE, () -> {
+        return SeedLocation.timed(PATIENCE, () -> {
             Path file = file();
             if (found.text().isEmpty()) {
                 try {

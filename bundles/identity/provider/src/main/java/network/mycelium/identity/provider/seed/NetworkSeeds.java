@@ -24,7 +24,7 @@ import network.mycelium.identity.core.seed.SeedPlaces;
 import network.mycelium.identity.core.seed.SeedText;
 import network.mycelium.identity.core.store.Pin;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.identity.provider.seed.Place.Found;
+import network.mycelium.identity.provider.seed.SeedLocation.Found;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -115,16 +115,16 @@ public final class NetworkSeeds implements SeedSpores {
         return envelope.isEmpty() ? Optional.empty() : Optional.of(trusted.judge(place, envelope.get()));
     }
 
-    private static Place at(URI place, String authorization) throws IdentityException {
+    private static SeedLocation at(URI place, String authorization) throws IdentityException {
         try {
-            return Place.of(place, authorization);
+            return SeedLocation.of(place, authorization);
         } catch (IllegalArgumentException e) {
             throw new IdentityException(
                     Kind.INVALID, "%s is no place on this machine: %s.".formatted(place, e.getMessage()), e);
         }
     }
 
-    private static Found find(URI place, Place at) throws IdentityException {
+    private static Found find(URI place, SeedLocation at) throws IdentityException {
         try {
             return at.read();
         } catch (IOException e) {
@@ -169,7 +169,7 @@ public final class NetworkSeeds implements SeedSpores {
             Function<Optional<SeedSpore>, Optional<Content>> change,
             Optional<String> ticket)
             throws IdentityException {
-        Place at = at(place, authorization);
+        SeedLocation at = at(place, authorization);
         for (int i = 0; i < ATTEMPTS; i++) {
             Found found = find(place, at);
             Optional<SeedText> there = text(place, found);

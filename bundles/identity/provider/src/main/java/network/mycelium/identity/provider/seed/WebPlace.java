@@ -16,7 +16,7 @@ import network.mycelium.node.text.TextFile;
 ///
 /// By the client that every Java has. `java.net.http` would be a module more in each node's runtime, and its
 /// first request takes 36 MB of memory, not 4.
-final class WebPlace implements Place {
+final class WebPlace implements SeedLocation {
     private static final int MAX_REDIRECTS = 5;
     private static final int PRECONDITION_FAILED = 412;
     private static final int TEMPORARY_REDIRECT = 307;
@@ -40,7 +40,7 @@ final class WebPlace implements Place {
 
     @Override
     public Found read() throws IOException {
-        return Place.timed(patience, () -> get(uri, MAX_REDIRECTS));
+        return SeedLocation.timed(patience, () -> get(uri, MAX_REDIRECTS));
     }
 
     private Found get(URI from, int redirects) throws IOException {
@@ -129,7 +129,7 @@ final class WebPlace implements Place {
     }
 
     private boolean put(String condition, String tag, String text) throws IOException {
-        return Place.timed(patience, () -> {
+        return SeedLocation.timed(patience, () -> {
             byte[] body = text.getBytes(StandardCharsets.UTF_8);
             HttpURLConnection connection = open(uri);
             try {

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Codec;
 import network.mycelium.identity.core.swim.message.Message;
-import network.mycelium.identity.core.swim.message.Place;
+import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.core.swim.message.Suspicion;
 import network.mycelium.identity.core.swim.message.Version;
 import network.mycelium.identity.provider.Keys;
@@ -33,7 +33,7 @@ class SwimMessagesTest {
     private static final Set<String> FIELDS =
             Set.of("sum", "alive", "suspected", "want", "want_suspected", "ask", "heard", "sums", "held", "audit_head");
 
-    private record Read(Message message, Aside aside) {}
+    private record Read(Message message, Piggyback aside) {}
 
     private static Function<Random, Object> envelopes(String domain) {
         return random -> Keys.envelopes(random.nextInt()).seal(domain, NO_TYPE, Alive.payload(VERSION, new byte[16]));
@@ -53,7 +53,7 @@ class SwimMessagesTest {
                 SCHEMA.message("SwimMessage"),
                 messages,
                 random,
-                bytes -> new Read(Codec.decode(bytes), Aside.parse(bytes)),
+                bytes -> new Read(Codec.decode(bytes), Piggyback.parse(bytes)),
                 read -> read.aside.after(Codec.encode(read.message)));
     }
 
@@ -81,28 +81,28 @@ class SwimMessagesTest {
                                 any -> Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")
                                         .bytes()),
                 random,
-                Telling::read,
-                Telling::toBytes);
+                MemberMetadata::read,
+                MemberMetadata::toBytes);
     }
 
     @Test
     void the_page_has_these_bytes() throws Exception {
         Envelopes one = Keys.envelopes(1);
         Envelopes two = Keys.envelopes(2);
-        byte[] told = new Telling(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")), new byte[] {5}).toBytes();
+        byte[] told = new MemberMetadata(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")), new byte[] {5}).toBytes();
         byte[] word = Alive.payload(VERSION, Alive.hash(told));
         byte[] signed = one.seal(Alive.DOMAIN, NO_TYPE, word);
-        long place = Place.of(one.self());
+        long place = RingPosition.of(one.self());
         byte[] missed = Suspicion.payload(place, VERSION);
         var alive = new Alive(place, VERSION, Alive.hash(told), Optional.of(told), signed);
         var suspicion = new Suspicion(
-                place, VERSION, Map.of(Place.of(two.self()), two.seal(Suspicion.DOMAIN, NO_TYPE, missed)));
+                place, VERSION, Map.of(RingPosition.of(two.self()), two.seal(Suspicion.DOMAIN, NO_TYPE, missed)));
 
         Map<String, byte[]> vectors = new LinkedHashMap<>();
         vectors.put("told", told);
         vectors.put("word", word);
         vectors.put("missed", missed);
-        vectors.put("life", new Aside(1_700_000_000_000L, new byte[0]).after(Codec.encode(new Message.Beat(77))));
+        vectors.put("life", new Piggyback(1_700_000_000_000L, new byte[0]).after(Codec.encode(new Message.Beat(77))));
         vectors.put("news", Codec.encode(new Message.News(List.of(alive.withoutReport()), List.of(suspicion))));
         vectors.put("answer", Codec.encode(new Message.News(List.of(alive), List.of())));
         vectors.put("want", Codec.encode(new Message.Want(List.of(place), List.of())));

@@ -42,7 +42,7 @@ public final class ConnectionManager implements AutoCloseable {
     private final Gates gates = new Gates();
     private final ProtocolTable protocols = new ProtocolTable();
     private final Connections connections;
-    private final Keeper keeper;
+    private final ConnectionReaper keeper;
     private final Upgrader upgrader;
     private final Admissions admissions = new Admissions(this);
     private final List<ConnectionListener> listeners = new CopyOnWriteArrayList<>();
@@ -58,7 +58,7 @@ public final class ConnectionManager implements AutoCloseable {
                 settings.transients().connections(), settings.maxOfAddress(), settings.maxOfLoopback());
         this.streams = new ProtocolScopes(settings.maxOfProtocol());
         this.connections = new Connections(key.peerId());
-        this.keeper = new Keeper(settings, connections, book);
+        this.keeper = new ConnectionReaper(settings, connections, book);
         this.upgrader = new Upgrader(settings, book, key);
     }
 
@@ -98,7 +98,7 @@ public final class ConnectionManager implements AutoCloseable {
         return protocols;
     }
 
-    public Keeper keeper() {
+    public ConnectionReaper keeper() {
         return keeper;
     }
 

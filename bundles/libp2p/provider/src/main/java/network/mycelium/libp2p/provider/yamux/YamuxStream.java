@@ -40,9 +40,9 @@ public final class YamuxStream implements Wire {
     private boolean discarding;
     private long discardingSince;
     private IOException failure;
-    private final Patience patience = new Patience();
+    private final StreamDeadline patience = new StreamDeadline();
     private volatile Object attachment;
-    private final Place place;
+    private final StreamSlot place;
 
     YamuxStream(YamuxSession session, int id, Scope scope, int firstFlags) {
         this.session = session;
@@ -52,7 +52,7 @@ public final class YamuxStream implements Wire {
         this.firstFlags = firstFlags;
         this.outbound = firstFlags == Frame.SYN;
         this.unannounced = outbound;
-        this.place = new Place(outbound ? 1 : 2);
+        this.place = new StreamSlot(outbound ? 1 : 2);
     }
 
     /// The owner has done with a stream that the peer opened. Until then it counts against the limits, also
@@ -62,7 +62,7 @@ public final class YamuxStream implements Wire {
     }
 
     /// Who keeps its place among the streams allowed.
-    public Place place() {
+    public StreamSlot place() {
         return place;
     }
 
@@ -98,7 +98,7 @@ public final class YamuxStream implements Wire {
     }
 
     /// How long calls may wait.
-    public Patience patience() {
+    public StreamDeadline patience() {
         return patience;
     }
 
@@ -117,7 +117,7 @@ public final class YamuxStream implements Wire {
                     return -1;
                 }
                 deadline = deadline == 0 ? patience.deadline() : deadline;
-                Patience.await(readable, deadline, "send");
+                StreamDeadline.await(readable, deadline, "send");
             }
             ring = received.ring();
             head = received.head();
@@ -170,7 +170,7 @@ public final class YamuxStream implements Wire {
             lock.lock();
             try {
                 while (failure == null && !finished && sendCredit <= 0) {
-                    Patience.await(writable, deadline, "read");
+                    StreamDeadline.await(writable, deadline, "read");
                 }
                 checkWritable();
                 n = (int) Math.min(Math.min(length - done, sendCredit), MAX_DATA);

@@ -17,7 +17,7 @@ import network.mycelium.node.command.CommandRunner;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.health.HealthCheck;
-import network.mycelium.node.provider.health.Checkup;
+import network.mycelium.node.provider.health.HealthCheckRunner;
 import network.mycelium.node.provider.log.LogReader;
 import network.mycelium.node.provider.settings.NodeSettings;
 import network.mycelium.node.provider.settings.Settings;
@@ -37,7 +37,7 @@ public final class Diagnostics implements CommandGroup {
     private static final int LOG_ENTRIES = 50;
 
     private final BundleContext context;
-    private final Checkup checkup;
+    private final HealthCheckRunner checkup;
     private final NodeStatus status;
     private final NodeSettings settings;
 
@@ -51,7 +51,7 @@ public final class Diagnostics implements CommandGroup {
     @Activate
     public Diagnostics(
             BundleContext context,
-            @Reference Checkup checkup,
+            @Reference HealthCheckRunner checkup,
             @Reference NodeStatus status,
             @Reference Settings settings) {
         this.context = context;
@@ -108,7 +108,7 @@ public final class Diagnostics implements CommandGroup {
         values.put("heap limit bytes", Runtime.getRuntime().maxMemory());
         values.put("threads", ManagementFactory.getThreadMXBean().getThreadCount());
         values.putAll(status.lines());
-        for (Checkup.Result result : checkup.results()) {
+        for (HealthCheckRunner.Result result : checkup.results()) {
             HealthCheck.Finding found = result.finding();
             values.put(
                     "check " + result.check(),

@@ -11,7 +11,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.health.HealthCheck;
-import network.mycelium.node.provider.health.Checkup.Result;
+import network.mycelium.node.provider.health.HealthCheckRunner.Result;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -19,10 +19,10 @@ import org.osgi.service.component.annotations.Reference;
 /// `node:health` what all checks find, of whatever bundle.
 @Component
 public final class HealthCommands implements CommandGroup {
-    private final Checkup checkup;
+    private final HealthCheckRunner checkup;
 
     @Activate
-    public HealthCommands(@Reference Checkup checkup) {
+    public HealthCommands(@Reference HealthCheckRunner checkup) {
         this.checkup = checkup;
     }
 

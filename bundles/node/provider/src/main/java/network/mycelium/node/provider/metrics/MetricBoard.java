@@ -14,7 +14,7 @@ import network.mycelium.node.metrics.Metric.Sample;
 import network.mycelium.node.metrics.Metric.Type;
 import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.node.metrics.NodeMetrics;
-import network.mycelium.node.provider.ask.Inquiry;
+import network.mycelium.node.provider.ask.BoundedFanOut;
 import network.mycelium.node.provider.ask.Texts;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -30,7 +30,7 @@ public final class MetricBoard implements NodeMetrics {
     /// In characters, of one source.
     private static final int MAX_SIZE = 4 << 20;
 
-    private final Inquiry<MetricSource, List<Metric>> inquiry;
+    private final BoundedFanOut<MetricSource, List<Metric>> fanOut;
     private final ProcessMetrics process = new ProcessMetrics();
 
     // In ascending order: the one of the lowest service id is the last.
@@ -39,7 +39,7 @@ public final class MetricBoard implements NodeMetrics {
 
     @Activate
     public MetricBoard(BundleContext context) {
-        this.inquiry = new Inquiry<>(context, MetricSource.class, LIMIT, MetricBoard::read);
+        this.fanOut = new BoundedFanOut<>(context, MetricSource.class, LIMIT, MetricBoard::read);
     }
 
     private static List<Metric> read(MetricSource source) throws IOException {
@@ -72,7 +72,7 @@ public final class MetricBoard implements NodeMetrics {
         List<Metric> all = new ArrayList<>(process.read());
         List<Sample> failed = new ArrayList<>();
         try {
-            for (var answer : inquiry.ask(List.copyOf(sources).reversed())) {
+            for (var answer : fanOut.ask(List.copyOf(sources).reversed())) {
                 answer.value()
                         .ifPresentOrElse(
                                 all::addAll,

@@ -103,7 +103,7 @@ class HealthChecksTest {
     @Test
     void a_check_that_fails_or_hangs_is_a_problem_and_keeps_no_other_up() throws Exception {
         var never = new CountDownLatch(1);
-        var checkup = new Checkup(Registry.with(null), null, Duration.ofSeconds(1));
+        var checkup = new HealthCheckRunner(Registry.with(null), null, Duration.ofSeconds(1));
         List<HealthCheck> checks = List.of(
                 check("hangs", () -> {
                     never.await();
@@ -113,7 +113,7 @@ class HealthChecksTest {
                     throw new IllegalStateException("broken");
                 }),
                 check("well", () -> new Finding("fine", List.of())));
-        List<Checkup.Result> results = checkup.results(checks);
+        List<HealthCheckRunner.Result> results = checkup.results(checks);
         assertThat(one(results.get(0).finding()).problem()).contains("HealthChecksTest", "no answer within 1 seconds");
         assertThat(one(results.get(1).finding()).problem()).endsWith("gives none: broken");
         assertThat(results.get(2).finding()).isEqualTo(new Finding("fine", List.of()));
@@ -122,7 +122,7 @@ class HealthChecksTest {
     @Test
     void a_long_reason_keeps_its_cause_and_a_cut_list_says_so() throws Exception {
         var problem = new Problem("it failed: " + "x".repeat(9_000) + ": No space left on device", "free some");
-        var checkup = new Checkup(Registry.with(null), null, Duration.ofSeconds(30));
+        var checkup = new HealthCheckRunner(Registry.with(null), null, Duration.ofSeconds(30));
 
         List<Problem> shown = checkup.results(List.of(
                         check("many", () -> new Finding("", Collections.nCopies(130, problem)))))

@@ -172,7 +172,7 @@ public final class CommandGroups {
             }
             group = there.by();
         }
-        return Promptly.ask(
+        return CompletionQuery.ask(
                 "names for " + command,
                 () -> group.names(kind, command.split(":", 2)[1], before).stream()
                         .filter(name -> !name.isEmpty())

@@ -8,8 +8,8 @@ import network.mycelium.node.command.TerminalText;
 import network.mycelium.shell.Shell.User;
 import network.mycelium.shell.provider.command.CommandGroups;
 import network.mycelium.shell.provider.command.Commands;
+import network.mycelium.shell.provider.command.CompletionQuery;
 import network.mycelium.shell.provider.command.KnownCommand;
-import network.mycelium.shell.provider.command.Promptly;
 import network.mycelium.shell.provider.command.Usage;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
@@ -33,7 +33,7 @@ public final class CommandCompleter implements Completer {
     public void complete(LineReader ignored, ParsedLine line, List<Candidate> candidates) {
         List<String> before = line.words().subList(0, line.wordIndex());
         Map<String, KnownCommand> all =
-                Promptly.ask("commands for who types", () -> commands.known(scope(before)), commands.all());
+                CompletionQuery.ask("commands for who types", () -> commands.known(scope(before)), commands.all());
         if (before.isEmpty()) {
             begin(all, line.word(), candidates);
             return;

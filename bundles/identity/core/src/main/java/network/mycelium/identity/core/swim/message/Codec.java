@@ -178,7 +178,7 @@ public final class Codec {
                     payload = in.message();
                 }
             }
-            return new Sealed(Place.of(PeerId.ofPublicKey(key)), payload);
+            return new Sealed(RingPosition.of(PeerId.ofPublicKey(key)), payload);
         }
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class CodecTest {
     private static final NodeKey KEY = new NodeKey(new byte[NodeKey.SEED_SIZE]);
-    private static final long PLACE = Place.of(KEY.publicKey().peerId());
+    private static final long PLACE = RingPosition.of(KEY.publicKey().peerId());
 
     private static Alive alive(Optional<byte[]> report) {
         byte[] hash = Alive.hash(report.orElse(new byte[0]));

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Questions to other bundles while somebody types.
-public final class Promptly {
+public final class CompletionQuery {
     /// Longer nobody waits for the end of a word: three seconds.
     private static final int STEPS = 30;
 
     private static final int STEP_MILLIS = 100;
 
-    private Promptly() {}
+    private CompletionQuery() {}
 
     /// @param otherwise what is taken if the answer fails, or does not come soon
     public static <T> T ask(String what, Callable<T> question, T otherwise) {
@@ -27,7 +27,7 @@ public final class Promptly {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             asks.interrupt();
-            System.getLogger(Promptly.class.getName()).log(Level.DEBUG, "no answer to who types: " + what, e);
+            System.getLogger(CompletionQuery.class.getName()).log(Level.DEBUG, "no answer to who types: " + what, e);
         }
         return otherwise;
     }

@@ -30,8 +30,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component(
         immediate = true,
         service = {})
-public final class WayBack implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(WayBack.class.getName());
+public final class SeedRejoin implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(SeedRejoin.class.getName());
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
     private final SeedSpores seeds;
@@ -41,7 +41,7 @@ public final class WayBack implements AutoCloseable {
     private volatile boolean closed;
 
     @Activate
-    public WayBack(@Reference SeedSpores seeds, @Reference NetworkIdentity identity, @Reference Host host) {
+    public SeedRejoin(@Reference SeedSpores seeds, @Reference NetworkIdentity identity, @Reference Host host) {
         this.seeds = seeds;
         this.identity = identity;
         this.host = host;

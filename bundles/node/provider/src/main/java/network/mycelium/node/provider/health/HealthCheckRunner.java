@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.health.HealthCheck.Finding;
 import network.mycelium.node.health.HealthCheck.Problem;
-import network.mycelium.node.provider.ask.Inquiry;
+import network.mycelium.node.provider.ask.BoundedFanOut;
 import network.mycelium.node.provider.ask.Texts;
 import network.mycelium.node.provider.settings.Settings;
 import org.osgi.framework.BundleContext;
@@ -22,8 +22,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// Asks all health checks, each for a bounded time: those of the node itself, and those that bundles bring. It takes no
 /// other bundle for granted, so that it is there when all else is broken.
-@Component(service = Checkup.class)
-public final class Checkup {
+@Component(service = HealthCheckRunner.class)
+public final class HealthCheckRunner {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int MAX_PROBLEMS = 100;
 
@@ -32,7 +32,7 @@ public final class Checkup {
 
     private final BundleContext context;
     private final Settings settings;
-    private final Inquiry<HealthCheck, Result> inquiry;
+    private final BoundedFanOut<HealthCheck, Result> fanOut;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile Collection<HealthCheck> brought = List.of();
@@ -41,14 +41,14 @@ public final class Checkup {
     private List<HealthCheck> own;
 
     @Activate
-    public Checkup(BundleContext context, @Reference Settings settings) {
+    public HealthCheckRunner(BundleContext context, @Reference Settings settings) {
         this(context, settings, LIMIT);
     }
 
-    Checkup(BundleContext context, Settings settings, Duration limit) {
+    HealthCheckRunner(BundleContext context, Settings settings, Duration limit) {
         this.context = context;
         this.settings = settings;
-        this.inquiry = new Inquiry<>(
+        this.fanOut = new BoundedFanOut<>(
                 context, HealthCheck.class, limit, check -> new Result(Texts.cut(check.name()), bounded(check.look())));
     }
 
@@ -87,7 +87,7 @@ public final class Checkup {
 
     List<Result> results(List<HealthCheck> checks) throws InterruptedException {
         List<Result> results = new ArrayList<>();
-        for (var answer : inquiry.ask(checks)) {
+        for (var answer : fanOut.ask(checks)) {
             results.add(answer.value()
                     .orElseGet(() -> new Result(
                             answer.bundle(),

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-class PromptlyTest {
+class CompletionQueryTest {
     /// Is there when the machine goes on, and the time of who waits is over then.
     private static final class Late extends CompletableFuture<String> {
         @Override
@@ -22,12 +22,12 @@ class PromptlyTest {
 
     @Test
     void who_types_while_the_machine_stands_still_has_his_answer_when_it_goes_on() throws Exception {
-        assertThat(Promptly.await(new Late())).isEqualTo("greeter");
+        assertThat(CompletionQuery.await(new Late())).isEqualTo("greeter");
     }
 
     @Test
     void a_question_that_fails_ends_no_typing() {
-        assertThat(Promptly.<String>ask(
+        assertThat(CompletionQuery.<String>ask(
                         "names",
                         () -> {
                             throw new IllegalStateException("broken");

@@ -2,11 +2,11 @@ package network.mycelium.libp2p.provider.yamux;
 
 /// The place that a stream has among those allowed. It is free when nobody keeps it any more: neither the session,
 /// while the stream is open, nor the owner, while it serves what the peer opened. Safe from any thread.
-public final class Place {
+public final class StreamSlot {
     private int holders;
     private Runnable whenFree = () -> {};
 
-    Place(int holders) {
+    StreamSlot(int holders) {
         this.holders = holders;
     }
 

@@ -17,12 +17,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.core.seed.SeedText;
-import network.mycelium.identity.provider.seed.Place.Found;
+import network.mycelium.identity.provider.seed.SeedLocation.Found;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PlaceTest {
+class SeedLocationTest {
     private static final int WRITERS = 8;
     private static final int ROUNDS = 25;
 
@@ -31,7 +31,7 @@ class PlaceTest {
 
     private final SeedServer server;
 
-    PlaceTest() throws IOException {
+    SeedLocationTest() throws IOException {
         server = new SeedServer();
     }
 
@@ -47,7 +47,7 @@ class PlaceTest {
     @Test
     void a_text_is_written_read_and_replaced() throws Exception {
         for (URI uri : places()) {
-            Place place = Place.of(uri, "");
+            SeedLocation place = SeedLocation.of(uri, "");
             Found none = place.read();
             assertThat(none.text()).as("%s", uri).isEmpty();
             assertThat(place.replace(none, "first")).isTrue();
@@ -65,7 +65,7 @@ class PlaceTest {
     void of_all_who_found_the_same_text_one_replaces_it() throws Exception {
         for (URI uri : places()) {
             for (int round = 0; round < ROUNDS; round++) {
-                Found found = Place.of(uri, "").read();
+                Found found = SeedLocation.of(uri, "").read();
                 List<Future<Boolean>> results = new ArrayList<>();
                 try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
                     var start = new CountDownLatch(1);
@@ -73,7 +73,7 @@ class PlaceTest {
                         String text = "round %d of %d".formatted(round, writer);
                         results.add(writers.submit(() -> {
                             start.await();
-                            return Place.of(uri, "").replace(found, text);
+                            return SeedLocation.of(uri, "").replace(found, text);
                         }));
                     }
                     start.countDown();
@@ -85,7 +85,7 @@ class PlaceTest {
                 assertThat(won).as("%s, round %d", uri, round).isLessThanOrEqualTo(1);
                 if (won == 0) {
                     // Each saw another one's lock; whoever tries again gets it.
-                    assertThat(Place.of(uri, "").replace(found, "again " + round))
+                    assertThat(SeedLocation.of(uri, "").replace(found, "again " + round))
                             .isTrue();
                 }
             }
@@ -95,28 +95,30 @@ class PlaceTest {
     @Test
     void a_file_decides_nothing_unless_somebody_says_that_all_nodes_share_it() throws Exception {
         URI file = temp.resolve("home.spore").toUri();
-        Place own = Place.of(file, "");
+        SeedLocation own = SeedLocation.of(file, "");
         assertThat(own.replace(own.read(), "text")).isTrue();
         assertThatThrownBy(() -> own.checkExclusive(own.read())).hasMessageContaining("two sides could both win");
-        Place shared = Place.of(SeedSpores.shared(file), "");
+        SeedLocation shared = SeedLocation.of(SeedSpores.shared(file), "");
         shared.checkExclusive(shared.read());
         assertThat(shared.read().text()).contains("text");
     }
 
     @Test
     void a_folder_has_it_in_a_file_of_its_own() throws Exception {
-        Place stick = Place.of(temp.toUri(), "");
+        SeedLocation stick = SeedLocation.of(temp.toUri(), "");
         assertThat(stick.replace(stick.read(), "text")).isTrue();
         assertThat(temp.resolve("mycelium.spore")).hasContent("text");
-        assertThatThrownBy(() ->
-                        Place.of(temp.resolve("missing/home.spore").toUri(), "").read())
+        assertThatThrownBy(
+                        () -> SeedLocation.of(temp.resolve("missing/home.spore").toUri(), "")
+                                .read())
                 .hasMessageContaining("is the medium in its place?");
     }
 
     @Test
     void what_is_too_long_is_not_read_whole() throws Exception {
         Path file = Files.writeString(temp.resolve("long"), "x".repeat(SeedText.MAX_SIZE + 1));
-        assertThatThrownBy(() -> Place.of(file.toUri(), "").read()).hasMessageContaining("more than 65536 bytes");
+        assertThatThrownBy(() -> SeedLocation.of(file.toUri(), "").read())
+                .hasMessageContaining("more than 65536 bytes");
         // Without an end.
         server.answer("/endless", exchange -> {
             exchange.sendResponseHeaders(200, 0);
@@ -124,7 +126,8 @@ class PlaceTest {
                 exchange.getResponseBody().write(new byte[1000]);
             }
         });
-        assertThatThrownBy(() -> Place.of(server.uri("/endless"), "").read()).hasMessageContaining("64 KiB");
+        assertThatThrownBy(() -> SeedLocation.of(server.uri("/endless"), "").read())
+                .hasMessageContaining("64 KiB");
     }
 
     @Test
@@ -155,17 +158,18 @@ class PlaceTest {
         redirect("/loop", "/loop");
         redirect("/file", temp.toUri().toString());
         redirect("/bad", "http://[");
-        assertThat(Place.of(server.uri("/moved"), "").read().text()).contains("found");
-        assertThatThrownBy(() -> Place.of(server.uri("/loop"), "").read())
+        assertThat(SeedLocation.of(server.uri("/moved"), "").read().text()).contains("found");
+        assertThatThrownBy(() -> SeedLocation.of(server.uri("/loop"), "").read())
                 .hasMessageContaining("redirects more than 5 times");
-        assertThatThrownBy(() -> Place.of(server.uri("/file"), "").read()).hasMessageContaining("not followed");
-        assertThatThrownBy(() -> Place.of(server.uri("/bad"), "").read()).hasMessageContaining("no address");
+        assertThatThrownBy(() -> SeedLocation.of(server.uri("/file"), "").read())
+                .hasMessageContaining("not followed");
+        assertThatThrownBy(() -> SeedLocation.of(server.uri("/bad"), "").read()).hasMessageContaining("no address");
     }
 
     @Test
     void a_server_that_cannot_decide_is_found_out() throws Exception {
         server.put("/text", "found");
-        Place place = Place.of(server.uri("/text"), "");
+        SeedLocation place = SeedLocation.of(server.uri("/text"), "");
         server.ignoreConditions();
         assertThatThrownBy(() -> place.checkExclusive(place.read())).hasMessageContaining("ignores If-Match");
         assertThatThrownBy(() -> place.checkExclusive(new Found(Optional.empty(), "")))
@@ -179,10 +183,10 @@ class PlaceTest {
     @Test
     void a_server_may_ask_who_writes() throws Exception {
         server.authorize("Bearer secret");
-        Found none = Place.of(server.uri("/text"), "").read();
-        assertThatThrownBy(() -> Place.of(server.uri("/text"), "").replace(none, "text"))
+        Found none = SeedLocation.of(server.uri("/text"), "").read();
+        assertThatThrownBy(() -> SeedLocation.of(server.uri("/text"), "").replace(none, "text"))
                 .hasMessageContaining("does not let this node write");
-        assertThat(Place.of(server.uri("/text"), "Bearer secret").replace(none, "text"))
+        assertThat(SeedLocation.of(server.uri("/text"), "Bearer secret").replace(none, "text"))
                 .isTrue();
     }
 }

@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ReunionTest {
+class PartitionProbeTest {
     private static final int MANY = 10_000;
 
     /// How many members dial, if all look once.
@@ -14,7 +14,7 @@ class ReunionTest {
         var random = new Random(3);
         return living
                 * (double) IntStream.range(0, MANY)
-                        .filter(i -> Reunion.isDue(living, dead, random))
+                        .filter(i -> PartitionProbe.isDue(living, dead, random))
                         .count()
                 / MANY;
     }
@@ -27,7 +27,7 @@ class ReunionTest {
     @Test
     void in_a_small_network_every_member_dials() {
         assertThat(dials(3, 2)).isEqualTo(3);
-        assertThat(Reunion.isDue(0, 2, new Random(1))).isTrue();
+        assertThat(PartitionProbe.isDue(0, 2, new Random(1))).isTrue();
     }
 
     @Test

@@ -15,8 +15,8 @@ import network.mycelium.libp2p.PeerId;
 
 /// What must outlive a start of this node: the number of its run, and the last words of those who are dead, so that
 /// recorded ones revive nobody. One thread at a time.
-final class LastWords {
-    private static final Logger LOG = System.getLogger(LastWords.class.getName());
+final class MemberTombstones {
+    private static final Logger LOG = System.getLogger(MemberTombstones.class.getName());
 
     /// At the bound the one that was noted first is forgotten.
     static final int MAX = 20_000;
@@ -26,7 +26,7 @@ final class LastWords {
     private final Map<PeerId, Version> dead = new LinkedHashMap<>();
 
     /// @param folder where the files `heard` and `runs` are
-    LastWords(Path folder) {
+    MemberTombstones(Path folder) {
         this.words = folder.resolve("heard");
         this.runs = folder.resolve("runs");
         read();

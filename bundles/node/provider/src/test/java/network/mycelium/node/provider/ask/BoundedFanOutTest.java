@@ -12,20 +12,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
-import network.mycelium.node.provider.ask.Inquiry.Answer;
+import network.mycelium.node.provider.ask.BoundedFanOut.Answer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class InquiryTest {
+class BoundedFanOutTest {
     @SuppressWarnings("unchecked")
-    private static Inquiry<Callable<String>, String> within(
+    private static BoundedFanOut<Callable<String>, String> within(
             Duration limit, Callable<String> registered, LongSupplier nanos) {
         Class<?> type = Callable.class;
-        return new Inquiry<>(Registry.with(registered), (Class<Callable<String>>) type, limit, Callable::call, nanos);
+        return new BoundedFanOut<>(
+                Registry.with(registered), (Class<Callable<String>>) type, limit, Callable::call, nanos);
     }
 
-    private static Inquiry<Callable<String>, String> within(Duration limit, Callable<String> registered) {
+    private static BoundedFanOut<Callable<String>, String> within(Duration limit, Callable<String> registered) {
         return within(limit, registered, System::nanoTime);
     }
 
@@ -47,7 +48,7 @@ class InquiryTest {
                 .extracting(answer -> answer.value().orElse(answer.problem()))
                 .containsExactly("one", "no disk", "java.lang.OutOfMemoryError: Java heap space", "four");
         assertThat(answers.get(1).bundle()).isEqualTo("test.bad");
-        assertThat(answers.get(2).bundle()).contains("InquiryTest");
+        assertThat(answers.get(2).bundle()).contains("BoundedFanOutTest");
     }
 
     @Test
@@ -65,13 +66,13 @@ class InquiryTest {
                 }
             }
         };
-        var inquiry = within(Duration.ofMillis(50), hangs);
-        assertThat(inquiry.ask(List.of(hangs)).getFirst().problem()).contains("no answer within");
-        assertThat(inquiry.ask(List.of(hangs)).getFirst().problem()).contains("has not ended");
+        var fanOut = within(Duration.ofMillis(50), hangs);
+        assertThat(fanOut.ask(List.of(hangs)).getFirst().problem()).contains("no answer within");
+        assertThat(fanOut.ask(List.of(hangs)).getFirst().problem()).contains("has not ended");
         await().until(() -> asked.get() == 1);
 
         never.countDown();
-        while (inquiry.ask(List.of(hangs)).getFirst().value().isEmpty()) {
+        while (fanOut.ask(List.of(hangs)).getFirst().value().isEmpty()) {
             Thread.onSpinWait();
         }
         assertThat(asked.get()).isGreaterThan(1);

@@ -7,8 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Looks again and again, once a second and whenever something changed. What fails is tried again. Safe from any
 /// thread.
-final class Looks implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Looks.class.getName());
+final class ReconcileLoop implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(ReconcileLoop.class.getName());
     private static final Duration PERIOD = Duration.ofSeconds(1);
     /// A directive changes what every member tells of itself, within a moment; one look is enough for many of
     /// those.
@@ -21,7 +21,7 @@ final class Looks implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param exhausted told first when a look found no memory
-    Looks(Runnable look, Runnable exhausted) {
+    ReconcileLoop(Runnable look, Runnable exhausted) {
         this.look = look;
         this.exhausted = exhausted;
         this.thread = Thread.ofVirtual().name("director").unstarted(this::run);

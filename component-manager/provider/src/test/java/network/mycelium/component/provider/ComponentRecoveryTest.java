@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CareTest {
+class ComponentRecoveryTest {
     private static final Duration SOON = Duration.ofSeconds(1);
 
     @TempDir

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import network.mycelium.identity.SeedSpores;
 
 /// Somewhere a text is kept that several write. Nobody overwrites what he has not read.
-public interface Place {
+public interface SeedLocation {
     /// For a whole request, however slowly its answer trickles.
     Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -35,7 +35,7 @@ public interface Place {
     /// @param uri of a file, a folder or a web server
     /// @param authorization for a web server; empty for none
     /// @throws IllegalArgumentException if it is none that this machine knows
-    static Place of(URI uri, String authorization) {
+    static SeedLocation of(URI uri, String authorization) {
         if (!"file".equals(uri.getScheme())) {
             return new WebPlace(uri, authorization);
         }

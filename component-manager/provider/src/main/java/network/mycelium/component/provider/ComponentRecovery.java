@@ -25,8 +25,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 
 /// How components fare, and what can be done about it, in the framework.
-final class Care implements Supervisor.Ward {
-    private static final Logger LOG = System.getLogger(Care.class.getName());
+final class ComponentRecovery implements Supervisor.Ward {
+    private static final Logger LOG = System.getLogger(ComponentRecovery.class.getName());
 
     private final BundleContext context;
     private final Changes changes;
@@ -41,7 +41,7 @@ final class Care implements Supervisor.Ward {
     private boolean closed;
 
     /// @param clock milliseconds since the epoch
-    Care(
+    ComponentRecovery(
             BundleContext context,
             Changes changes,
             ChangeRunner runner,

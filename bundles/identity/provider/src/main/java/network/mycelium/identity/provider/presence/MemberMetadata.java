@@ -13,11 +13,11 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param addresses where it says that it can be reached
 /// @param left whether it has left the network
 /// @param compacts whether its version understands compactions
-record Telling(List<Multiaddr> addresses, byte[] report, boolean left, boolean compacts) {
+record MemberMetadata(List<Multiaddr> addresses, byte[] report, boolean left, boolean compacts) {
     private static final int MAX_ADDRESSES = 16;
-    private static final Telling NOTHING = new Telling(List.of(), new byte[0]);
+    private static final MemberMetadata NOTHING = new MemberMetadata(List.of(), new byte[0]);
 
-    Telling(List<Multiaddr> addresses, byte[] report) {
+    MemberMetadata(List<Multiaddr> addresses, byte[] report) {
         this(addresses, report, false, false);
     }
 
@@ -31,7 +31,7 @@ record Telling(List<Multiaddr> addresses, byte[] report, boolean left, boolean c
     }
 
     /// What makes no sense counts as nothing: the member lives all the same.
-    static Telling parse(byte[] bytes) {
+    static MemberMetadata parse(byte[] bytes) {
         try {
             return read(bytes);
         } catch (IllegalArgumentException e) {
@@ -40,7 +40,7 @@ record Telling(List<Multiaddr> addresses, byte[] report, boolean left, boolean c
     }
 
     /// @throws IllegalArgumentException if the bytes are no message
-    static Telling read(byte[] bytes) {
+    static MemberMetadata read(byte[] bytes) {
         var in = new ProtoReader(bytes);
         List<Multiaddr> addresses = new ArrayList<>();
         byte[] report = {};
@@ -57,6 +57,6 @@ record Telling(List<Multiaddr> addresses, byte[] report, boolean left, boolean c
                 compacts = in.varint() != 0;
             }
         }
-        return new Telling(List.copyOf(addresses), report, left, compacts);
+        return new MemberMetadata(List.copyOf(addresses), report, left, compacts);
     }
 }

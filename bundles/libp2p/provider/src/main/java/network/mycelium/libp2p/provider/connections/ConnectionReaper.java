@@ -14,8 +14,8 @@ import network.mycelium.libp2p.provider.peers.PeerBook;
 
 /// Looks after the connections: asks for signs of life, closes what nobody needs, and trims when there are
 /// too many. Nothing that a peer does holds it up: each connection is closed on a thread of its own.
-public final class Keeper implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Keeper.class.getName());
+public final class ConnectionReaper implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(ConnectionReaper.class.getName());
 
     private final Settings settings;
     private final Connections connections;
@@ -23,7 +23,7 @@ public final class Keeper implements AutoCloseable {
     private volatile boolean closed;
     private Thread thread;
 
-    Keeper(Settings settings, Connections connections, PeerBook book) {
+    ConnectionReaper(Settings settings, Connections connections, PeerBook book) {
         this.settings = settings;
         this.connections = connections;
         this.book = book;
@@ -50,8 +50,8 @@ public final class Keeper implements AutoCloseable {
                 for (SwarmConnection connection : connections.all()) {
                     connection.session().heartbeat(settings.handshake().toNanos());
                 }
-                connections.superseded(Instant.now().minus(settings.grace())).forEach(Keeper::close);
-                connections.all().stream().filter(SwarmConnection::isFinished).forEach(Keeper::close);
+                connections.superseded(Instant.now().minus(settings.grace())).forEach(ConnectionReaper::close);
+                connections.all().stream().filter(SwarmConnection::isFinished).forEach(ConnectionReaper::close);
                 trim();
             } catch (RuntimeException | Error e) {
                 LOG.log(Level.WARNING, "looking after the connections failed", e);
@@ -68,7 +68,7 @@ public final class Keeper implements AutoCloseable {
         int count = connections.count();
         if (count > settings.highWater()) {
             Instant graceEnd = Instant.now().minus(settings.grace());
-            trimmable(graceEnd).stream().limit(count - settings.lowWater()).forEach(Keeper::close);
+            trimmable(graceEnd).stream().limit(count - settings.lowWater()).forEach(ConnectionReaper::close);
         }
     }
 

@@ -14,7 +14,7 @@ import network.mycelium.component.director.state.Binding;
 import network.mycelium.component.director.state.Pin;
 
 /// One instance while places are sought for it. One thread at a time.
-final class Wish {
+final class PlacementRequest {
     /// Two members whose preferences differ by less than this are alike.
     private static final int CLEARLY = 20;
 
@@ -34,7 +34,7 @@ final class Wish {
     /// How many places a pinned instance gets, once [#keepWithData] has run.
     private int limit;
 
-    Wish(Directive directive, List<Site> selected, Optional<Pin> pin) {
+    PlacementRequest(Directive directive, List<Site> selected, Optional<Pin> pin) {
         this.pin = pin;
         this.directive = directive;
         this.key = directive.key();

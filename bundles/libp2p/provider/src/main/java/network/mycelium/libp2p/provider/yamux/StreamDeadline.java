@@ -9,7 +9,7 @@ import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 
 /// How long the calls on a stream may wait: each by itself, or all of them together. Safe from any thread.
-public final class Patience {
+public final class StreamDeadline {
     private volatile long eachNanos;
     /// In nanoseconds of the machine's clock; 0 for no such time.
     private volatile long until;

@@ -20,7 +20,7 @@ import org.osgi.framework.ServiceReference;
 
 /// Asks services of other bundles one question, all at once and for a bounded time. One that fails or hangs keeps no
 /// other up; one that does not heed its interruption is not asked again before it has ended. Safe from any thread.
-public final class Inquiry<S, T> {
+public final class BoundedFanOut<S, T> {
     /// What is asked.
     public interface Question<S, T> {
         T ask(S source) throws Exception;
@@ -42,12 +42,12 @@ public final class Inquiry<S, T> {
     private final Map<S, FutureTask<T>> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /// @param type of the services
-    public Inquiry(BundleContext context, Class<S> type, Duration limit, Question<S, T> question) {
+    public BoundedFanOut(BundleContext context, Class<S> type, Duration limit, Question<S, T> question) {
         this(context, type, limit, question, System::nanoTime);
     }
 
     /// @param nanos a clock, as [System#nanoTime]
-    Inquiry(BundleContext context, Class<S> type, Duration limit, Question<S, T> question, LongSupplier nanos) {
+    BoundedFanOut(BundleContext context, Class<S> type, Duration limit, Question<S, T> question, LongSupplier nanos) {
         this.context = context;
         this.type = type;
         this.limit = limit;

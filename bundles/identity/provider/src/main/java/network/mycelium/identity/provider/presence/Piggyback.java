@@ -8,7 +8,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 ///
 /// @param clock what the sender takes for the time, in milliseconds; 0 if it does not say
 /// @param head the signed head of its audit log, if that is another one than it told last; else empty
-record Aside(long clock, byte[] head) {
+record Piggyback(long clock, byte[] head) {
     static final int MAX_HEAD = 512;
     private static final int CLOCK = 14;
     private static final int HEAD = 15;
@@ -25,7 +25,7 @@ record Aside(long clock, byte[] head) {
     }
 
     /// @throws IllegalArgumentException if the bytes are no message
-    static Aside parse(byte[] message) {
+    static Piggyback parse(byte[] message) {
         var in = new ProtoReader(message);
         long clock = 0;
         byte[] head = {};
@@ -36,6 +36,6 @@ record Aside(long clock, byte[] head) {
                 head = in.bytes();
             }
         }
-        return new Aside(clock, head);
+        return new Piggyback(clock, head);
     }
 }

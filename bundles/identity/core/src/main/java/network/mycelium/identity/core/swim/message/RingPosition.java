@@ -6,10 +6,10 @@ import network.mycelium.libp2p.PeerId;
 
 /// Where a member stands among all: the first 64 bits of the SHA-256 of its peer id. Short enough to be told often;
 /// to find a key for the place of another takes some 2^50 tries even among ten thousand members.
-public final class Place {
+public final class RingPosition {
     private static final long GOLDEN = 0x9e3779b97f4a7c15L;
 
-    private Place() {}
+    private RingPosition() {}
 
     public static long of(PeerId peer) {
         return ByteBuffer.wrap(Hash.sha256(peer.bytes()).bytes()).getLong();

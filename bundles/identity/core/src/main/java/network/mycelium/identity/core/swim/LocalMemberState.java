@@ -5,7 +5,7 @@ import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Version;
 
 /// What this node says of itself, and when it says it anew: because that changed, or because it is missed.
-final class OwnWord {
+final class LocalMemberState {
     /// What changes at once is told together.
     private static final long SAY_AGAIN = 200;
     /// One false accuser cannot make a member speak all the time.
@@ -20,7 +20,7 @@ final class OwnWord {
     private long said;
     private long due = Long.MAX_VALUE;
 
-    OwnWord(long self, byte[] report, Signatures signatures, Members members, News news) {
+    LocalMemberState(long self, byte[] report, Signatures signatures, Members members, News news) {
         this.self = self;
         this.report = report;
         this.signatures = signatures;

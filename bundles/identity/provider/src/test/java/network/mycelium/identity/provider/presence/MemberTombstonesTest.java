@@ -12,7 +12,7 @@ import network.mycelium.libp2p.PeerId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LastWordsTest {
+class MemberTombstonesTest {
     @TempDir
     Path folder;
 
@@ -21,20 +21,20 @@ class LastWordsTest {
 
     @Test
     void the_dead_are_known_after_a_start_and_who_came_back_is_not_among_them() throws IOException {
-        var words = new LastWords(folder);
+        var words = new MemberTombstones(folder);
         words.note(one, new Version(5, 2), true);
         words.note(other, new Version(6, 1), true);
         words.note(other, new Version(7, 1), false);
         words.save();
-        assertThat(new LastWords(folder).all()).isEqualTo(Map.of(one, new Version(5, 2)));
+        assertThat(new MemberTombstones(folder).all()).isEqualTo(Map.of(one, new Version(5, 2)));
 
         Files.writeString(folder.resolve("heard"), "nonsense\n%s 8 x\n%s 8 3\n".formatted(one, other));
-        assertThat(new LastWords(folder).all()).isEqualTo(Map.of(other, new Version(8, 3)));
+        assertThat(new MemberTombstones(folder).all()).isEqualTo(Map.of(other, new Version(8, 3)));
     }
 
     @Test
     void each_run_has_a_higher_number_whatever_the_clock_says() throws IOException {
-        var words = new LastWords(folder);
+        var words = new MemberTombstones(folder);
         assertThat(words.nextRun(1_000)).isEqualTo(1_000);
         assertThat(words.nextRun(10)).isEqualTo(1_001);
         assertThat(words.nextRun(5_000)).isEqualTo(5_000);
