@@ -1,12 +1,11 @@
 package network.mycelium.node;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
+import java.nio.file.Path;
+import java.util.List;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
@@ -22,7 +21,7 @@ public record TestCommands(CommandGroup group) {
     /// @throws AssertionError if the group has no such command
     public Command command(String name) {
         return group.commands().commands().stream()
-                .filter(command -> command.name().equals(name))
+                .filter(command -> command.hasName(name))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no command " + name));
     }
@@ -33,18 +32,11 @@ public record TestCommands(CommandGroup group) {
             throw new AssertionError("no scope " + words[0]);
         }
         Command command = command(words[1]);
-        Set<String> flags = new HashSet<>(command.flags());
-        flags.add("--json");
         var out = new ByteArrayOutputStream();
         var print = new PrintStream(out, true, StandardCharsets.UTF_8);
         try {
             Arguments arguments = Arguments.parse(
-                    Arrays.copyOfRange(words, 2, words.length, Object[].class),
-                    command.least(),
-                    command.most(),
-                    flags,
-                    command.valued(),
-                    new ByteArrayInputStream(new byte[0]));
+                    command, List.of(words).subList(2, words.length), InputStream.nullInputStream(), Path.of(""));
             Object result = group.run(command.name(), arguments, print);
             if (result != null) {
                 print.println(arguments.has("--json") ? Json.write(result) : result);

@@ -2,10 +2,12 @@ package network.mycelium.node.command;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,19 +15,28 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mycelium.node.command.ValueType.Value;
 import network.mycelium.node.text.TextFile;
 
-/// The words after a command: options that begin with `--`, and the rest. After a `--` alone all are words.
+/// The arguments and options of one call. Options begin with `--` and take their value as `--name value` or
+/// `--name=value`. Everything after a `--` alone is an argument.
+///
+/// A handler reads what [CommandBuilder] declared by name: `text("NAME")`, `number("--limit")`. These methods return
+/// the last value given or else the default, and throw a [UsageException] that names the parameter if there is neither.
 public final class Arguments {
     private static final String STANDARD_INPUT = "the standard input";
+    private static final String MISSING = "Missing argument.";
     /// A scheme has two letters at least: one letter is a drive.
     private static final Pattern URL = Pattern.compile("[a-z][a-z0-9+.-]+:");
 
     private final List<String> words = new ArrayList<>();
-    private final Map<String, List<String>> options = new HashMap<>();
+    private final List<Map.Entry<String, String>> options = new ArrayList<>();
     private final InputStream input;
     private final Path directory;
     private Access access = Access.FULL;
+    private int literalFrom = Integer.MAX_VALUE;
+    /// Null for a command without a declaration.
+    private Binding binding;
 
     private Arguments(InputStream input, Path directory) {
         this.input = input;
@@ -55,30 +66,129 @@ public final class Arguments {
         var arguments = new Arguments(input, directory);
         for (int i = 0; i < given.length; i++) {
             String word = String.valueOf(given[i]);
-            if (word.equals("--")) {
-                for (i++; i < given.length; i++) {
-                    arguments.words.add(String.valueOf(given[i]));
-                }
-            } else if (!word.startsWith("--")) {
+            int equals = word.indexOf('=');
+            String name = equals < 0 ? word : word.substring(0, equals);
+            if (arguments.words.size() >= arguments.literalFrom || !word.startsWith("--")) {
                 arguments.words.add(word);
+            } else if (word.equals("--")) {
+                arguments.literalFrom = arguments.words.size();
             } else if (flags.contains(word)) {
-                arguments.options.put(word, List.of(""));
-            } else if (valued.contains(word)) {
-                if (++i == given.length) {
-                    throw new UsageException(word + " needs a value.");
-                }
-                arguments
-                        .options
-                        .computeIfAbsent(word, option -> new ArrayList<>())
-                        .add(String.valueOf(given[i]));
+                arguments.options.add(Map.entry(word, ""));
+            } else if (!valued.contains(name)) {
+                throw unknown(name, flags, valued);
+            } else if (equals >= 0) {
+                arguments.options.add(Map.entry(name, word.substring(equals + 1)));
+            } else if (++i < given.length) {
+                arguments.options.add(Map.entry(name, String.valueOf(given[i])));
             } else {
-                throw new UsageException("Unknown option " + word + ".");
+                throw new UsageException("Option " + name + " requires a value.");
             }
         }
         if (arguments.words.size() < least || arguments.words.size() > most) {
-            throw new UsageException(arguments.words.size() < least ? "Something is missing." : "Too many words.");
+            throw new UsageException(arguments.words.size() < least ? MISSING : "Too many arguments.");
         }
         return arguments;
+    }
+
+    /// Parses the command line of a command, with `--json` and `--yes`, and checks each value against its declaration.
+    ///
+    /// @param given what follows the command's name
+    /// @param directory the caller's working directory
+    /// @throws UsageException if the command does not accept it
+    public static Arguments parse(Command command, List<?> given, InputStream input, Path directory) {
+        Set<String> flags = new HashSet<>(command.flags());
+        flags.addAll(Binding.UNIVERSAL);
+        if (!command.declaration().isDeclared()) {
+            return parse(given.toArray(), command.least(), command.most(), flags, command.valued(), input, directory);
+        }
+        Arguments arguments = parse(given.toArray(), 0, Integer.MAX_VALUE, flags, command.valued(), input, directory);
+        arguments.bind(command);
+        return arguments;
+    }
+
+    private static UsageException unknown(String name, Set<String> flags, Set<String> valued) {
+        if (flags.contains(name)) {
+            return new UsageException("Option " + name + " takes no value.");
+        }
+        List<String> known = Stream.concat(flags.stream(), valued.stream()).toList();
+        return new UsageException("Unknown option " + name + "." + Suggestions.didYouMean(name, known));
+    }
+
+    Binding bind(Command command) {
+        if (!command.declaration().isDeclared()) {
+            throw new IllegalStateException(
+                    "The command %s has no handler. Its group must override run.".formatted(command.name()));
+        }
+        if (binding == null) {
+            binding = new Binding(command, this, words, literalFrom, options);
+        }
+        return binding;
+    }
+
+    private Binding declared() {
+        if (binding == null) {
+            throw new IllegalStateException("Only a command that Command.named declared has typed arguments.");
+        }
+        return binding;
+    }
+
+    private boolean declares(String name) {
+        return binding != null && binding.declares(name);
+    }
+
+    /// The text of an argument or option. A keyword has its declared spelling, and a path is absolute.
+    public String text(String name) {
+        return declared().value(name).text();
+    }
+
+    /// Whether an argument or option is this keyword, as given or by default. False if it has no value.
+    public boolean is(String name, String keyword) {
+        return option(name, declared().parameter(name).type().defaultValue().orElse(""))
+                .equals(keyword);
+    }
+
+    /// The value of an enum keyword, or of a type that [ValueType#parsedBy] created.
+    public <T> T get(String name, Class<T> type) {
+        return type.cast(declared().value(name).parsed());
+    }
+
+    /// An integer, or a size or duration in the unit of its bare number.
+    ///
+    /// @throws UsageException if it is not a whole number of that unit, or too large for an `int`
+    public int number(String name) {
+        long number = longNumber(name);
+        if (number != (int) number) {
+            throw new UsageException("Invalid %s \"%s\": the value is too large.".formatted(name, text(name)));
+        }
+        return (int) number;
+    }
+
+    /// As [#number(String)], for the range of a `long`.
+    public long longNumber(String name) {
+        return declared().parameter(name).type().inBareUnit(name, declared().value(name));
+    }
+
+    public double decimal(String name) {
+        return get(name, Double.class);
+    }
+
+    /// A size in bytes.
+    public long size(String name) {
+        return get(name, Long.class);
+    }
+
+    public Duration duration(String name) {
+        return get(name, Duration.class);
+    }
+
+    /// A host and port. The host is not resolved.
+    public InetSocketAddress address(String name) {
+        return get(name, InetSocketAddress.class);
+    }
+
+    /// The absolute path that an argument or option names.
+    public Path file(String name) {
+        return path(text(name));
     }
 
     /// Sets the caller's access level. The shell does so before it runs the command.
@@ -94,18 +204,25 @@ public final class Arguments {
         return access;
     }
 
+    /// Whether the caller gave an option or a declared argument. A default does not count.
     public boolean has(String option) {
-        return options.containsKey(option);
+        return !all(option).isEmpty();
     }
 
-    /// The value that was given last.
+    /// The last value that the caller gave for an option or a declared argument.
     public String option(String name, String otherwise) {
-        return has(name) ? options.get(name).getLast() : otherwise;
+        return has(name) ? all(name).getLast() : otherwise;
     }
 
-    /// All values of an option that may be given several times, in their order.
+    /// All values that the caller gave for an option or a declared argument, in their order.
     public List<String> all(String name) {
-        return List.copyOf(options.getOrDefault(name, List.of()));
+        if (declares(name)) {
+            return binding.given(name).stream().map(Value::text).toList();
+        }
+        return options.stream()
+                .filter(option -> option.getKey().equals(name))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /// What was given with commas between, such as `--roles a,b`.
@@ -118,12 +235,14 @@ public final class Arguments {
                 .toList();
     }
 
-    /// What was given as `KEY=VALUE` with commas between, in its order.
+    /// The pairs of an option, in their order: one for each use of a repeated [ValueType#KEY_VALUE], or else those of
+    /// the last `KEY=VALUE,KEY=VALUE`.
     ///
     /// @throws UsageException if one is not written so
     public Map<String, String> pairs(String option) {
         Map<String, String> pairs = new LinkedHashMap<>();
-        for (String pair : list(option, "")) {
+        boolean whole = declares(option) && binding.parameter(option).type().isPair();
+        for (String pair : whole ? all(option) : list(option, "")) {
             String[] parts = pair.split("=", 2);
             if (parts.length < 2) {
                 throw new UsageException("%s takes KEY=VALUE, not %s.".formatted(option, pair));
@@ -133,12 +252,17 @@ public final class Arguments {
         return pairs;
     }
 
-    /// @throws UsageException if it is none
+    /// An integer that the caller gave, as [#number(String)] reads it.
+    ///
+    /// @throws UsageException if it is not an integer
     public int number(String name, int otherwise) {
+        if (has(name) && declares(name) && binding.parameter(name).type().isWhole()) {
+            return number(name);
+        }
         try {
             return has(name) ? Integer.parseInt(option(name, "")) : otherwise;
         } catch (NumberFormatException e) {
-            throw new UsageException(name + " needs a whole number, not " + option(name, "") + ".", e);
+            throw new UsageException("Invalid %s \"%s\": expected an integer.".formatted(name, option(name, "")), e);
         }
     }
 
@@ -149,7 +273,7 @@ public final class Arguments {
     /// @throws UsageException if there are not so many
     public String word(int i) {
         if (i >= words.size()) {
-            throw new UsageException("Something is missing.");
+            throw new UsageException(MISSING);
         }
         return words.get(i);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What a command is, without what it does. All commands know besides: `--help`; `--json`; and `--yes`, which
-/// loads the component that brings the command, if it is not loaded.
+/// The description of a command. Declare one with [#named]. Every command also accepts `--help`, `--json`, and `--yes`,
+/// which loads the component that provides the command.
 ///
 /// @param name without its scope
 /// @param usage the words that it takes, such as `NAME[@VERSIONS] [--force] | --file FILE`: in capitals the kind of a
@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 ///     it belongs to, or handles keys and files of its machine; so is each whose usage has a word `FILE`, `FOLDER` or
 ///     `ARCHIVE`
 /// @param answer what it answers to programs, as [AnswerSchema] reads it; empty if it does not say
+/// @param declaration its typed parameters and its handler; [Declaration#NONE] if [#of] created it
 public record Command(
         String name,
         String usage,
@@ -34,7 +35,8 @@ public record Command(
         Access access,
         boolean usesKey,
         boolean local,
-        String answer) {
+        String answer,
+        Declaration declaration) {
 
     /// A word that names a file of the node's machine. Options with one are refused where they are given.
     ///
@@ -46,6 +48,22 @@ public record Command(
         local = local || FILE.matcher(usage).find();
         flags = Set.copyOf(flags);
         valued = Set.copyOf(valued);
+    }
+
+    /// Creates a command without a declaration.
+    public Command(
+            String name,
+            String usage,
+            String summary,
+            int least,
+            int most,
+            Set<String> flags,
+            Set<String> valued,
+            Access access,
+            boolean usesKey,
+            boolean local,
+            String answer) {
+        this(name, usage, summary, least, most, flags, valued, access, usesKey, local, answer, Declaration.NONE);
     }
 
     /// One that does not say what it answers.
@@ -63,7 +81,20 @@ public record Command(
         this(name, usage, summary, least, most, flags, valued, access, usesKey, local, "");
     }
 
-    /// One that takes full access, and no option.
+    /// Starts the declaration of a command.
+    ///
+    /// @param summary one line that starts with a verb and has no full stop
+    public static CommandBuilder named(String name, String summary) {
+        return new CommandBuilder(name, summary);
+    }
+
+    /// Whether this is its name or one of its aliases, in any letter case.
+    public boolean hasName(String word) {
+        return name.equalsIgnoreCase(word) || declaration.aliases().stream().anyMatch(word::equalsIgnoreCase);
+    }
+
+    /// Creates a command from a usage line, which [CommandGroup#run] handles. It requires full access and has no
+    /// options. Prefer [#named], which also describes and checks each argument.
     public static Command of(String name, String usage, String summary, int least, int most) {
         return new Command(name, usage, summary, least, most, Set.of(), Set.of(), Access.FULL, false, false);
     }
@@ -80,7 +111,8 @@ public record Command(
                 access,
                 usesKey,
                 local,
-                answer);
+                answer,
+                declaration);
     }
 
     public Command flags(String... names) {
@@ -92,10 +124,17 @@ public record Command(
     }
 
     Command rights(Access least, boolean key, boolean here) {
-        return new Command(name, usage, summary, this.least, most, flags, valued, least, key, here, answer);
+        return new Command(
+                name, usage, summary, this.least, most, flags, valued, least, key, here, answer, declaration);
     }
 
     Command answering(String shape) {
-        return new Command(name, usage, summary, least, most, flags, valued, access, usesKey, local, shape);
+        return new Command(
+                name, usage, summary, least, most, flags, valued, access, usesKey, local, shape, declaration);
+    }
+
+    Command inTopic(String topic) {
+        Declaration listed = declaration.withTopic(topic);
+        return new Command(name, usage, summary, least, most, flags, valued, access, usesKey, local, answer, listed);
     }
 }

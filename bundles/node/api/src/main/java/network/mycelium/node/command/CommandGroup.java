@@ -16,7 +16,8 @@ public interface CommandGroup {
     /// manifest of a component, and runs no constructor for that: the answer is made of constants, not of fields.
     CommandList commands();
 
-    /// Does one.
+    /// Runs a command. The default calls the handler that [Command#named] declared. Override it to handle commands that
+    /// [Command#of] created, or to wrap all handlers.
     ///
     /// @param command its name, without the scope
     /// @param arguments as the command takes them
@@ -24,7 +25,9 @@ public interface CommandGroup {
     /// @return a [Table], a [Shown], a text, or null after it printed by itself
     /// @throws UsageException if the words are not what it takes
     /// @throws Exception whose message tells people what was wrong, where, and what to do
-    Object run(String command, Arguments arguments, PrintStream out) throws Exception;
+    default Object run(String command, Arguments arguments, PrintStream out) throws Exception {
+        return arguments.bind(commands().command(command)).handler().run(arguments, out);
+    }
 
     /// What there is of a kind, for who types a word of that kind. It must not block.
     ///

@@ -18,6 +18,30 @@ public record CommandList(String scope, List<Command> commands) {
         return new CommandList(scope, List.copyOf(commands));
     }
 
+    /// The commands of a scope.
+    public static CommandList of(String scope, Command... commands) {
+        return new CommandList(scope, List.of(commands));
+    }
+
+    /// Sets the heading under which `help` lists the commands that have none.
+    public CommandList topic(String heading) {
+        List<Command> listed = new ArrayList<>();
+        for (Command command : commands) {
+            listed.add(command.declaration().topic().isEmpty() ? command.inTopic(heading) : command);
+        }
+        return new CommandList(scope, listed);
+    }
+
+    /// Finds a command by its name or an alias.
+    ///
+    /// @throws IllegalArgumentException if there is none
+    public Command command(String name) {
+        return commands.stream()
+                .filter(command -> command.hasName(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("There is no command " + scope + ":" + name));
+    }
+
     /// Which access some of the commands take.
     public CommandList allow(Access level, String... names) {
         return each(command -> command.rights(level, command.usesKey(), command.local()), names);

@@ -1,30 +1,47 @@
 package network.mycelium.node.command;
 
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Sizes as people write them. Units are powers of 1024.
 public final class Sizes {
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})\\s*([KMGT]?)i?B?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern SIZE =
+            Pattern.compile("\\+?(\\d{1,15}(?:\\.\\d{1,9})?)\\s*([KMGT]?)i?(B?)", Pattern.CASE_INSENSITIVE);
     private static final String UNITS = "KMGT";
 
     private Sizes() {}
 
-    /// Reads `500000`, `64K`, `10 GB` and `1TiB`.
+    /// Parses `500000`, `64K`, `10 GB`, `1Gi` and `1.5g`, to a whole byte.
     ///
-    /// @throws IllegalArgumentException if it is none of these
+    /// @throws IllegalArgumentException if the text is not a size
     public static long parse(String text) {
+        return parse(text, 1);
+    }
+
+    /// The same where a number without a unit counts something else than bytes.
+    ///
+    /// @param bare the bytes of that unit
+    public static long parse(String text, long bare) {
         Matcher size = SIZE.matcher(text.strip());
-        if (!size.matches()) {
+        // A fraction of a byte is a forgotten unit.
+        if (!size.matches()
+                || bare == 1 && size.group(2).isEmpty() && size.group(1).contains(".")) {
             throw new IllegalArgumentException(
-                    "A size is a number of bytes, or 64K, 100M, 10G, 1T, not '%s'.".formatted(text));
+                    "Invalid size \"%s\": expected a value such as 64K, 512M or 1.5G.".formatted(text));
         }
-        int unit = size.group(2).isEmpty() ? 0 : 1 + UNITS.indexOf(size.group(2).toUpperCase(Locale.ROOT));
+        long unit = size.group(3).isEmpty() ? bare : 1;
+        if (!size.group(2).isEmpty()) {
+            unit = 1L << 10 * (1 + UNITS.indexOf(size.group(2).toUpperCase(Locale.ROOT)));
+        }
         try {
-            return Math.multiplyExact(Long.parseLong(size.group(1)), 1L << 10 * unit);
+            return new BigDecimal(size.group(1))
+                    .multiply(BigDecimal.valueOf(unit))
+                    .toBigInteger()
+                    .longValueExact();
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("%s is more than any disk has.".formatted(text), e);
+            throw new IllegalArgumentException("The size %s is too large.".formatted(text), e);
         }
     }
 

@@ -26,7 +26,7 @@ class ArgumentsTest {
         assertThatThrownBy(() -> of("a", "b", "c")).isInstanceOf(UsageException.class);
         assertThatThrownBy(() -> of("a").word(1))
                 .isInstanceOf(UsageException.class)
-                .hasMessage("Something is missing.");
+                .hasMessage("Missing argument.");
         assertThatThrownBy(() -> of("--other")).isInstanceOf(UsageException.class);
         assertThatThrownBy(() -> of("--number")).isInstanceOf(UsageException.class);
         assertThatThrownBy(() -> of("--number", "x").number("--number", 1)).isInstanceOf(UsageException.class);

@@ -115,6 +115,7 @@ public final class GogoShell implements Shell {
     private static void checkFiles(Called called, User user) {
         called.arguments().stream()
                 .filter(word -> !user.local() && word.startsWith("--"))
+                .map(word -> word.split("=", 2)[0])
                 .filter(word ->
                         word.endsWith("-file") || called.command().usage().contains(word + " FILE"))
                 .findFirst()
