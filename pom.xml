@@ -23,6 +23,7 @@
     <module>bnd/commands</module>
     <module>bundles/testing</module>
     <module>minimal-core/files</module>
+    <module>bundles/support</module>
     <module>minimal-core/backup</module>
     <module>minimal-core/launcher</module>
     <module>bundles/node/api</module>
@@ -115,6 +116,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>checks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>

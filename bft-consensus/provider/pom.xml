@@ -9,6 +9,7 @@
   <name>Mycelium :: bft :: provider</name>
   <description>Validators that decide for their network though some of them lie, over libp2p streams, with a journal in a log of each node. A component, loaded when wanted.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>

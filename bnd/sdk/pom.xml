@@ -32,6 +32,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><version>${mycelium.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${mycelium.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><version>${mycelium.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId><version>${mycelium.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><version>${mycelium.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>3.0.0</version><scope>provided</scope></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
@@ -117,6 +118,7 @@
 -noextraheaders: true
 -removeheaders: Private-Package, Bnd-LastModified, Created-By, Tool
 -runee: JavaSE-25
+-conditionalpackage.support: network.mycelium.support.*
 -plugin.commands: network.mycelium.bnd.CommandCapabilities
 -plugin.baseline: network.mycelium.bnd.ApiBaseline
               ]]></bnd>

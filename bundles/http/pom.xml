@@ -9,6 +9,7 @@
   <name>Mycelium :: HTTP</name>
   <description>The node's HTTP API, and the servlet whiteboard for other bundles, by Jetty and Felix HTTP. A component like any other: it is loaded when wanted.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <!-- Embedded: of libp2p's core what writes certificates. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>

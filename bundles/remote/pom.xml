@@ -9,6 +9,7 @@
   <name>Mycelium :: remote</name>
   <description>Commands on other members of the network: one on one node, and orders for many.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>shell.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>

@@ -9,6 +9,7 @@
   <name>Mycelium :: component manager :: director</name>
   <description>Loads and unloads components as the network directs, and reports what runs.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId></dependency>

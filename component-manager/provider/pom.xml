@@ -9,6 +9,7 @@
   <name>Mycelium :: component manager :: provider</name>
   <description>Plans, loads, supervises and unloads components.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>

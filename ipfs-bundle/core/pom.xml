@@ -9,6 +9,7 @@
   <name>Mycelium :: ipfs :: core</name>
   <description>What IPFS stores and says: IPLD codecs, UnixFS, CAR and bitswap, without input and output.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>

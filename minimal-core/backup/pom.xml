@@ -9,6 +9,7 @@
   <name>Mycelium :: minimal core :: backup</name>
   <description>Writes and reads backups of a node home. Plain Java, embedded by the launcher and by the bundle that makes them.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
   </dependencies>
 </project>

@@ -9,6 +9,7 @@
   <name>Mycelium :: repository index :: peers</name>
   <description>The network's repository: indexes that all members hold, bundles fetched from members that have them.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId></dependency>

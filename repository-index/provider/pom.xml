@@ -9,6 +9,7 @@
   <name>Mycelium :: repository index :: provider</name>
   <description>Index format, signatures, resolver, bundle cache and publisher tools.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId></dependency>

@@ -9,6 +9,7 @@
   <name>Mycelium :: spores :: core</name>
   <description>How nodes agree, and on what: Raft and its replicated store as pure state machines.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>

@@ -9,6 +9,7 @@
   <name>Mycelium :: containers :: images</name>
   <description>Images: fetched, verified, kept and unpacked.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId></dependency>

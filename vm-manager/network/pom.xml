@@ -11,6 +11,7 @@
   <!-- As in a node: the memory that LoadTest measures depends on the collector, the object headers and the compiler. -->
   <properties><argLine>-Djava.io.tmpdir=${tests.tmp} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders</argLine></properties>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId></dependency>
     <!-- Its reader and writer of messages alone. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>

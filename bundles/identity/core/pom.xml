@@ -9,6 +9,7 @@
   <name>Mycelium :: identity :: core</name>
   <description>Who may speak for a network, and what holds in it: charters and statements as a pure state machine.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>

@@ -9,6 +9,7 @@
   <name>Mycelium :: libp2p :: provider</name>
   <description>The project's own libp2p: TCP, Noise, yamux, identify, ping, perf, gossipsub.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>

@@ -41,8 +41,8 @@ class ArchitectureIT {
     private static final String SIMULATION = "simulation";
 
     /// Plain Java that whoever wants it embeds.
-    private static final Set<String> TOOLS =
-            Set.of("network.mycelium.files", "network.mycelium.backup", "network.mycelium.tar");
+    private static final Predicate<String> TOOLS =
+            name -> name.matches("network\\.mycelium\\.(files|backup|tar|support(\\..*)?)");
 
     /// Each capability's algorithms, without OSGi.
     private static final Predicate<String> CORE = name -> name.matches("network\\.mycelium\\.\\w+\\.core(\\..*)?");
@@ -84,7 +84,7 @@ class ArchitectureIT {
 
     @Test
     void nobody_knows_what_another_capability_keeps_to_itself() {
-        assertThat(brokenBetween((from, to) -> EXPORTED.contains(to) || CORE.test(to) || TOOLS.contains(to)
+        assertThat(brokenBetween((from, to) -> EXPORTED.contains(to) || CORE.test(to) || TOOLS.test(to)
                         ? null
                         : "is private to " + Layers.capability(to) + "; use its api"))
                 .isEmpty();
@@ -122,6 +122,7 @@ class ArchitectureIT {
                                 + "|java\\.net\\.(Server)?Socket\\.<init>|java\\.nio\\.channels\\..*\\.open")
                         || target.equals("java.util.Random.<init>") && !seeded
                         || target.equals("java.security.SecureRandom.<init>")
+                        || target.startsWith("network.mycelium.support.loop.")
                         || target.startsWith("java.util.concurrent.ThreadLocalRandom.")) {
                     broken.add(access.getDescription() + ": have it handed in");
                 }
@@ -165,7 +166,7 @@ class ArchitectureIT {
                                         || to.startsWith("org.apache.felix.framework")
                                         || to.startsWith("network.mycelium.launcher")
                                         || to.equals("network.mycelium.node.text")
-                                        || TOOLS.contains(to)
+                                        || TOOLS.test(to)
                                 ? null
                                 : "the launcher knows the JDK and the framework alone"))
                 .isEmpty();
@@ -212,9 +213,7 @@ class ArchitectureIT {
 
     @Test
     void what_all_embed_knows_the_jdk_alone() {
-        assertThat(broken(
-                        TOOLS::contains,
-                        to -> isJdk(to) || TOOLS.contains(to) ? null : "what all embed knows the JDK alone"))
+        assertThat(broken(TOOLS, to -> isJdk(to) || TOOLS.test(to) ? null : "what all embed knows the JDK alone"))
                 .isEmpty();
     }
 
@@ -293,7 +292,7 @@ class ArchitectureIT {
     /// Plain Java that bundles embed, or that runs outside of a node.
     private static boolean isEmbedded(String name) {
         return name.endsWith(".core")
-                || TOOLS.contains(name)
+                || TOOLS.test(name)
                 || name.endsWith("." + SIMULATION)
                 || name.matches("network\\.mycelium\\.ipfs\\.(store|exchange|content|gateway|replication)")
                 || name.matches("network\\.mycelium\\.containers\\.(runtime|images|network|secrets|machines\\..*)");

@@ -9,7 +9,7 @@ final class Layers {
 
     /// From below; those in one line know nothing of each other.
     private static final List<List<String>> ORDER = List.of(
-            List.of("files", "tar"),
+            List.of("files", "support", "tar"),
             List.of("backup"),
             List.of("node"),
             List.of("storage"),
