@@ -23,7 +23,16 @@ class DocsIT {
 
     @Test
     void whoever_follows_a_page_sees_what_it_shows() throws Exception {
-        followAll("README.md", "docs/operators.md");
+        followAll("README.md");
+    }
+
+    @Test
+    void a_node_becomes_a_cluster_and_is_directed_and_configured_as_the_pages_show() throws Exception {
+        try (var nodes = new DocumentedNodes(temp)) {
+            assertThat(nodes.follow(
+                            "docs/operators.md", "docs/cluster.md", "docs/rollouts.md", "docs/configuration.md"))
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -64,10 +64,21 @@ final class DocumentedNodes implements AutoCloseable {
         return new DocumentedNodes(scratch, installed.directory(), installed.environment());
     }
 
-    /// Runs all blocks of a page, and ends the nodes.
+    /// Runs all blocks of the pages, in order and on the same nodes, and then stops the nodes.
     ///
-    /// @return what is not as it is shown
-    List<String> follow(String page) throws Exception {
+    /// @return the differences from the output that the pages show
+    List<String> follow(String... pages) throws Exception {
+        List<String> problems = new ArrayList<>();
+        for (String page : pages) {
+            if (problems.isEmpty()) {
+                problems.addAll(runPage(page));
+            }
+        }
+        problems.addAll(end());
+        return problems;
+    }
+
+    private List<String> runPage(String page) throws Exception {
         List<String> problems = new ArrayList<>();
         Set<String> headings = new HashSet<>();
         int run = 0;
@@ -88,7 +99,6 @@ final class DocumentedNodes implements AutoCloseable {
                 break;
             }
         }
-        problems.addAll(end());
         System.out.printf("%s: %d blocks in %.0f s%n", page, run, (System.nanoTime() - began) / 1e9);
         if (run == 0) {
             problems.add(page + " shows nothing that is run");

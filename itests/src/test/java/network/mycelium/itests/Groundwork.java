@@ -35,7 +35,7 @@ final class Groundwork {
     private static final Map<String, List<String>> BY_HEADING = Map.ofEntries(
             entry("docs/keys.md#Add an operator", List.of(UP, CODES, join("bob"), join("carol"), join("dave"))),
             entry("docs/keys.md#An operator's key is lost or stolen", List.of(stop("carol"))),
-            entry("docs/keys.md#Take an operator out", List.of("mycelium network charter | grep -E '^version +4$'")),
+            entry("docs/keys.md#Remove an operator", List.of("mycelium network charter | grep -E '^version +4$'")),
             entry(
                     "docs/keys.md#The only founder's key is lost",
                     List.of(
@@ -43,12 +43,12 @@ final class Groundwork {
                             "mycelium --home /tmp/cabin invite | mycelium --home /tmp/porch join - --name porch",
                             stop("cabin"))),
             entry(
-                    "docs/keys.md#Speak when nobody is there to compare with",
+                    "docs/keys.md#Sign without syncing",
                     List.of(stop("porch"), stop("anew"), "mycelium --home /tmp/anew up")),
-            entry("docs/ipfs.md#Files by their content", List.of(UP, PATIENT, INIT, PHOTOS)),
+            entry("docs/ipfs.md#IPFS storage", List.of(UP, PATIENT, INIT, PHOTOS)),
             entry("ipfs-bundle/README.md#ipfs", List.of(UP, PATIENT, PHOTOS, "mycelium component load ipfs")),
             entry(
-                    "docs/spores.md#Load it",
+                    "docs/spores.md#Start the store",
                     List.of(UP, PATIENT, INIT, join("alder"), join("oak"), "mkdir -p /var/backups")),
             entry(
                     "docs/spores.md#When the majority is lost",
@@ -56,7 +56,7 @@ final class Groundwork {
             entry("docs/backup.md#Back up a node", List.of(UP, INIT, PASSPHRASE)),
             entry("docs/backup.md#Restore a node", List.of(LOSS)),
             entry(
-                    "docs/dashboard.md#Open it",
+                    "docs/dashboard.md#Open the dashboard",
                     List.of(UP, PATIENT, "mycelium node config network.mycelium.http port=0")));
 
     private Groundwork() {}
