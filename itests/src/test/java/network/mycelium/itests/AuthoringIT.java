@@ -54,8 +54,8 @@ class AuthoringIT {
                   <version>1.13.1</version></dependency>
                 <dependency><groupId>org.mindrot</groupId><artifactId>jbcrypt</artifactId>
                   <version>0.4</version></dependency>""");
-        replace(COMMANDS, "arguments.word(0)", """
-                org.apache.commons.text.WordUtils.capitalize(arguments.word(0))
+        replace(COMMANDS, "arguments.text(\"QUESTION\")", """
+                org.apache.commons.text.WordUtils.capitalize(arguments.text("QUESTION"))
                         + org.mindrot.jbcrypt.BCrypt.gensalt(4).substring(0, 6)""");
         try (var node = boot()) {
             node.use(TestBundle.named("tuner", "9.0.0").component("tuner").write(temp), temp.resolve("other"));

@@ -227,7 +227,7 @@ class CertificateRightsIT {
     }
 
     private void assertRequires(SoftAssertions softly, String command, Access least) throws IOException {
-        String refusal = "%s takes %s.".formatted(command.replace(' ', ':'), least.text());
+        String refusal = "%s requires %s.".formatted(command.replace(' ', ':'), least.text());
         for (Access certificate : CERTIFICATES) {
             // On another node a standard member has limited access.
             boolean allowed = least.compareTo(certificate) <= 0 && least.compareTo(Access.LIMITED) <= 0;

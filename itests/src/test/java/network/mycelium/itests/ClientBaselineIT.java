@@ -3,25 +3,13 @@ package network.mycelium.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import network.mycelium.bnd.CommandLister;
 import network.mycelium.node.command.AnswerSchema;
-import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
 import org.json.JSONObject;
@@ -41,8 +29,6 @@ class ClientBaselineIT {
     private static final Baseline HTTP = new Baseline(BASELINES.resolve("clients/http.txt"), STRICTER);
     private static final Baseline NODE = new Baseline(BASELINES.resolve("clients/node.txt"), STRICTER);
     private static final boolean RECORD = Boolean.getBoolean("api.record");
-    private static final Pattern GROUP = Pattern.compile(
-            "(?s)provide interface=\"" + Pattern.quote(CommandLister.GROUP) + "\".*?implementation class=\"([^\"]+)\"");
 
     private static ClientApi offered;
     private static ClientApi interfaces;
@@ -50,25 +36,10 @@ class ClientBaselineIT {
     /// As a node would describe it that has all components: its commands are asked what they are.
     @BeforeAll
     static void ask() throws Exception {
-        List<Path> jars;
-        try (Stream<Path> files = Files.walk(Core.dist())) {
-            jars = files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
-                    .toList();
-        }
-        List<URL> urls = new ArrayList<>();
-        for (Path jar : jars) {
-            urls.add(jar.toUri().toURL());
-        }
-        try (var loader = new URLClassLoader(urls.toArray(URL[]::new), ClientBaselineIT.class.getClassLoader())) {
-            List<CommandList> commands = new ArrayList<>();
-            for (Path jar : jars) {
-                for (String group : groups(jar)) {
-                    commands.add(((CommandGroup) CommandLister.unconstructed(loader.loadClass(group))).commands());
-                }
-            }
-            interfaces = NodeInterfaces.of(ForeignPeers.checkout(), jars, commands);
-            offered = ClientApi.of(new JSONObject(described(loader, commands)));
+        try (var bundled = BundledCommands.read()) {
+            List<CommandList> commands = bundled.lists();
+            interfaces = NodeInterfaces.of(ForeignPeers.checkout(), bundled.jars(), commands);
+            offered = ClientApi.of(new JSONObject(described(bundled.loader(), commands)));
             // Those that are for the node's own shell are in no description of its API.
             commands.forEach(list -> list.commands().stream()
                     .filter(command -> command.local() && !command.answer().isEmpty())
@@ -76,24 +47,6 @@ class ClientBaselineIT {
                             "mycelium %s %s --json".formatted(list.scope(), command.name()),
                             new JSONObject(Json.write(AnswerSchema.of(command.answer()))))));
         }
-    }
-
-    /// The classes of a bundle's command groups.
-    private static List<String> groups(Path file) throws IOException {
-        List<String> groups = new ArrayList<>();
-        try (var jar = new JarFile(file.toFile())) {
-            for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
-                if (entry.getName().matches("OSGI-INF/[^/]+\\.xml")) {
-                    try (InputStream in = jar.getInputStream(entry)) {
-                        Matcher group = GROUP.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-                        while (group.find()) {
-                            groups.add(group.group(1));
-                        }
-                    }
-                }
-            }
-        }
-        return groups;
     }
 
     /// By the bundle that describes a running node's.

@@ -2,78 +2,100 @@ package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mycelium.testkit.NodeProcess;
-import network.mycelium.testkit.TestNetwork;
-import org.json.JSONObject;
+import java.util.stream.Stream;
+import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandHelp;
+import network.mycelium.node.command.Declaration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/// `docs/commands.md` has every command as a node tells of it. `-Dapi.record=true` writes the page anew.
+/// `docs/commands.md` is generated from the declarations of all commands. `-Dapi.record=true` writes it.
+/// The script `mycelium` (for completion) and `scripts/packages/manual` read its headings and lists.
 @Tag("core")
 @Tag("smoke")
 class CommandReferenceIT {
     private static final Path PAGE = ForeignPeers.checkout().resolve("docs/commands.md");
     private static final String HEAD = """
-            # All commands
+            # Command reference
 
-            As each tells by `--help`. [Running a node](operators.md#commands) shows how they are given, and what access means. All take `--json` too.
-            This page is made from the commands themselves (`CommandReferenceIT`).
+            Run a command as `mycelium SCOPE COMMAND`, or without `mycelium` in the node's shell.
+            `mycelium help` lists the commands by topic, and `--help` describes one.
+            This page is generated from the declarations of the commands.
+
+            - Every command accepts `--json`. `--yes` loads the component that provides a command.
+            - An option takes its value as `--name value` or `--name=value`. Everything after `--` is an argument.
+            - A relative path starts in the caller's working directory.
+            - A size is written `512M`, `1Gi` or `1.5g`. All units are powers of 1024.
+            - A duration is written `500ms`, `90s`, `1h30m` or `1d`.
+            - A size or duration without a unit has the unit that its description names.
+            - Keywords are accepted in any letter case.
+
+            Each command names the access level that it requires. A local command runs only in the node's own shell.
+            A signing command uses the node's key, so it also requires an operator. See [Security](security.md).
             """;
 
-    @TempDir
-    Path temp;
+    private static BundledCommands bundled;
+
+    @BeforeAll
+    static void read() throws Exception {
+        bundled = BundledCommands.read();
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        bundled.close();
+    }
 
     @Test
-    void the_page_tells_what_the_commands_tell() throws Exception {
-        Map<String, List<String>> scopes = new TreeMap<>();
-        try (var network = new TestNetwork(temp)) {
-            // All its commands are there once it answers about its network.
-            NodeProcess node = network.node("node");
-            for (JSONObject command : TestNetwork.rows(node, "help")) {
-                String[] name = command.getString("command").split(":", 2);
-                // Felix's own have no summary; they and Gogo's are in docs/shell.md.
-                if (!command.optString("summary").isEmpty() && !name[0].equals("gogo")) {
-                    scopes.computeIfAbsent(section(name[0], command), scope -> new ArrayList<>())
-                            .add(entry(node, name, command));
-                }
+    void the_reference_matches_the_declarations() throws Exception {
+        Map<String, Map<String, String>> scopes = new TreeMap<>();
+        for (BundledCommands.Group group : bundled.groups()) {
+            String scope = group.commands().scope();
+            String heading = "\n## " + scope + "\n"
+                    + (group.component().isEmpty()
+                            ? ""
+                            : "\nThe component `%s` provides these commands.\n".formatted(group.component()));
+            for (Command command : group.commands().commands()) {
+                scopes.computeIfAbsent(heading, key -> new TreeMap<>()).put(command.name(), entry(scope, command));
             }
         }
         var page = new StringBuilder(HEAD);
-        scopes.forEach((section, commands) -> page.append(section).append(String.join("", commands)));
+        scopes.forEach((heading, entries) -> page.append(heading).append(String.join("", entries.values())));
 
         if (Boolean.getBoolean("api.record")) {
             Files.writeString(PAGE, page);
         }
-        assertThat(Files.exists(PAGE) ? Files.readString(PAGE) : "")
-                .as("docs/commands.md is older than the commands: write it anew with -Dapi.record=true")
+        assertThat(Files.readString(PAGE))
+                .as("docs/commands.md is out of date: generate it with -Dapi.record=true")
                 .isEqualTo(page.toString());
     }
 
-    /// How the part of a scope begins.
-    private static String section(String scope, JSONObject command) {
-        String component = command.optString("loads");
-        return "%n## %s%n%n%s"
-                .formatted(scope, component.isEmpty() ? "" : "With the component `%s`:%n%n".formatted(component));
-    }
-
-    private static String entry(NodeProcess node, String[] name, JSONObject command) throws Exception {
-        String usage = node.send(name[0], name[1], "--help")
-                .ok()
-                .out()
-                .lines()
-                .filter(line -> line.startsWith("Usage: "))
-                .findFirst()
-                .orElseThrow()
-                .replaceFirst("Usage: [^ ]*", String.join(" ", name))
-                .replace(" [--json]", "");
-        return "- `%s`: %s. *%s, %s*%n"
-                .formatted(usage, command.getString("summary"), command.getString("access"), command.getString("from"));
+    private static String entry(String scope, Command command) {
+        String access =
+                command.access().text() + (command.local() ? ", local" : "") + (command.usesKey() ? ", signing" : "");
+        var text = new StringBuilder();
+        for (CommandHelp page : CommandHelp.of(scope, command).pages()) {
+            Declaration declaration = page.command().declaration();
+            text.append(
+                    "\n### %s\n\n%s.\n".formatted(page.path(), page.command().summary()));
+            text.append(declaration.details().isEmpty() ? "" : declaration.details() + "\n");
+            text.append("\nUsage: `%s`. Access: %s.\n".formatted(page.usage(), access));
+            if (!declaration.aliases().isEmpty()) {
+                text.append("Also named `%s`.\n".formatted(String.join("`, `", declaration.aliases())));
+            }
+            text.append(declaration.arguments().isEmpty() && page.options().isEmpty() ? "" : "\n");
+            Stream.concat(declaration.arguments().stream(), page.options().stream())
+                    .forEach(parameter -> text.append(
+                            "- `%s`: %s.\n".formatted(CommandHelp.label(parameter), CommandHelp.describe(parameter))));
+            page.examples().forEach(example -> text.append("\nExample: `%s`\n".formatted(example)));
+        }
+        return text.toString();
     }
 }

@@ -275,7 +275,7 @@ class DamagedHomeIT {
                         .contains("This node is not on the network");
             }
             assertThat(node.send("help", "p2p").ok().out()).contains("p2p:connect", "p2p:ping");
-            assertThat(node.send("p2p", "ping", "--help").ok().out()).contains("Usage: p2p:ping PEER");
+            assertThat(node.send("p2p", "ping", "--help").ok().out()).contains("Usage: p2p ping PEER");
             assertThat(node.send("p2p", "nosuch").exit()).isEqualTo(64);
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(

@@ -128,7 +128,7 @@ class HostileInsiderShellIT {
     @Test
     void operators_alone_have_another_node_log_more_and_it_is_on_record() throws Exception {
         String command = "node log-level libp2p debug --minutes 1";
-        assertThat(standard.send("network", "on", "founder", command).err()).contains("node:log-level takes full");
+        assertThat(standard.send("network", "on", "founder", command).err()).contains("node:log-level requires full");
         assertThat(operator.send("network", "on", "founder", command).ok().out())
                 .contains("network.mycelium.libp2p  debug");
         assertThat(founder.send("network", "audit", "--json").ok().out())

@@ -136,23 +136,23 @@ class NetworkOrdersIT {
         });
         Answer loading = reader.send("network", "on", "founder", "component", "load", "weather");
         assertThat(loading.exit()).isEqualTo(1);
-        assertThat(loading.err()).contains("read-only access", "component:load takes standard");
+        assertThat(loading.err()).contains("read-only access", "component:load requires standard");
         assertThat(versions(founder)).isEmpty();
 
         // Whoever only takes part does not run the others' nodes.
         assertThat(standard.send("network", "on", "founder", "component", "load", "weather")
                         .err())
-                .contains("component:load takes standard");
+                .contains("component:load requires standard");
         awaitOffered(standard, "weather");
         TestNetwork.awaitAlive(standard, "founder");
         founder.send("network", "on", "standard", "component", "load", "weather")
                 .ok();
         assertThat(versions(standard)).containsExactly("1.0.0");
         assertThat(standard.send("network", "on", "founder", "node", "stop").err())
-                .contains("node:stop takes full");
+                .contains("node:stop requires full");
         // Below the commands lies all that there is, and none of it is for others.
         assertThat(standard.send("network", "on", "founder", "felix:stop 1").err())
-                .contains("takes full");
+                .contains("requires full");
         assertThat(standard.send("network", "on", "founder", "component:list; felix:stop", "1")
                         .exit())
                 .isEqualTo(64);

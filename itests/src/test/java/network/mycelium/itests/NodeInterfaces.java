@@ -65,6 +65,17 @@ final class NodeInterfaces {
         command.flags().forEach(flag -> lines.put(name + " " + flag, "flag"));
         command.valued().forEach(option -> lines.put(name + " " + option, "option"));
         SUBCOMMAND.matcher(command.usage()).results().forEach(word -> lines.put(name + " " + word.group(1), "word"));
+        command.declaration().subcommands().forEach(subcommand -> {
+            lines.put(name + " " + subcommand.name(), "word");
+            subcommand.declaration().aliases().forEach(alias -> lines.put(name + " " + alias, "word"));
+        });
+        command.declaration().arguments().stream()
+                .limit(1)
+                .flatMap(first -> first.type().keywords().stream())
+                .forEach(keyword -> lines.put(name + " " + keyword, "word"));
+        command.declaration()
+                .aliases()
+                .forEach(alias -> lines.put("command %s %s".formatted(scope, alias), lines.get(name)));
     }
 
     private void script(String script) {

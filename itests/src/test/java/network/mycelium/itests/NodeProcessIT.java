@@ -48,7 +48,7 @@ class NodeProcessIT {
             // Who does not tell of itself within a second is left out.
             await().untilAsserted(() ->
                     assertThat(node.run("node", "status", "--json").ok().out()).contains("\"components\":0"));
-            assertThat(node.run("component", "load", "--help").ok().out()).contains("Usage: component:load NAME");
+            assertThat(node.run("component", "load", "--help").ok().out()).contains("Usage: component load NAME");
             assertThat(node.terminate()).isEqualTo(143);
         }
     }
@@ -62,9 +62,9 @@ class NodeProcessIT {
             });
             assertThat(node.run("component", "load")).satisfies(a -> {
                 assertThat(a.exit()).isEqualTo(64);
-                assertThat(a.err()).contains("Something is missing", "Usage: component:load NAME");
+                assertThat(a.err()).contains("Missing argument NAME. See `component load --help`.");
             });
-            assertThat(node.run("component", "load", "a b").err()).contains("names no component");
+            assertThat(node.run("component", "load", "a b").err()).contains("is not a component name");
             assertThat(node.run("no", "such").err()).contains("help");
             for (String line : List.of(
                     "no such",

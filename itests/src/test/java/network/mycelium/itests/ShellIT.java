@@ -259,7 +259,7 @@ class ShellIT {
             keys(node, "access=\"restricted\" ");
             assertThat(ssh(node, "known", "help", "\"'; felix:lb #\""))
                     .doesNotContain("|Active", "Apache Felix", "Exception");
-            assertThat(ssh(node, "known", "component", "list")).contains("component:list takes read-only");
+            assertThat(ssh(node, "known", "component", "list")).contains("component:list requires read-only");
         }
     }
 

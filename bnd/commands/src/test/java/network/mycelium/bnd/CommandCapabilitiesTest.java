@@ -34,7 +34,8 @@ class CommandCapabilitiesTest {
                     public CommandList commands() {
                         return CommandList.of("weather", List.of(
                                         Command.of("today", "CITY [--wind]", %s, 1, 1),
-                                        Command.of("set", "CITY", "Say where we are", 1, 1)))
+                                        Command.named("set", "Set the city").alias("move")
+                                                .argument("CITY", "A \\"city\\", 100%% of $HOME").runs(a -> place)))
                                 .allow(Access.READ_ONLY, "today").localOnly("set");
                     }
                     public Object run(String command, Arguments arguments, java.io.PrintStream out) { return place; }
@@ -49,6 +50,7 @@ class CommandCapabilitiesTest {
         Path api = Files.createDirectories(temp.resolve("api"));
         Path classes = Files.createDirectories(temp.resolve("classes"));
         compile("-d", api.toString(), API.resolve("network/mycelium/node/command/CommandGroup.java"));
+        compile("-d", api.toString(), API.resolve("network/mycelium/node/command/CommandHelp.java"));
         compile("-d", classes.toString(), file, "-cp", api.toString());
         try (var builder = new Builder()) {
             builder.addBasicPlugin(new CommandCapabilities());
@@ -92,7 +94,11 @@ class CommandCapabilitiesTest {
         assertThat(provided.get("mycelium.command~"))
                 .containsEntry("mycelium.command", "weather:set")
                 .containsEntry("access", "full")
-                .containsEntry("remote", "false");
+                .containsEntry("remote", "false")
+                .containsEntry("aliases", "move")
+                .extractingByKey("help")
+                .asString()
+                .endsWith("%0AArguments:%0A  CITY  A \"city\", 100%25 of $HOME");
         assertThat(provided).hasSize(3);
     }
 

@@ -1,10 +1,7 @@
 package __name__.provider;
 
 import __name__.__Name__;
-import java.io.PrintStream;
-import java.util.List;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -24,13 +21,13 @@ public final class __Name__Commands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of("__name__", List.of(Command.of("answer", "QUESTION", "Answer a question", 1, 1)))
-                .allow(Access.READ_ONLY, "answer")
-                .answers("text", "answer");
-    }
-
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) {
-        return __name__.answer(arguments.word(0));
+        return CommandList.of(
+                "__name__",
+                Command.named("answer", "Answer a question")
+                        .argument("QUESTION", "The question to answer")
+                        .access(Access.READ_ONLY)
+                        .answers("text")
+                        .example("'Why?'")
+                        .runs(arguments -> __name__.answer(arguments.text("QUESTION"))));
     }
 }

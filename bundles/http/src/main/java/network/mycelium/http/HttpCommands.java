@@ -1,8 +1,10 @@
 package network.mycelium.http;
 
+import static network.mycelium.node.command.ValueType.duration;
+import static network.mycelium.node.command.ValueType.keyword;
+
 import java.io.IOException;
-import java.io.PrintStream;
-import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,10 +27,6 @@ import org.osgi.service.component.annotations.Reference;
 /// so that no token makes others.
 @Component(service = CommandGroup.class)
 public final class HttpCommands implements CommandGroup {
-    /// So long a token holds if nothing is said.
-    private static final int DAYS = 90;
-    private static final int MAX_DAYS = 3650;
-
     private final Tokens tokens;
     private final HttpNode node;
 
@@ -41,69 +39,56 @@ public final class HttpCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "http",
-                        List.of(
-                                Command.of("status", "", "Where the HTTP API is, and how much it is used", 0, 0),
-                                Command.of(
-                                                "token",
-                                                "new NAME [--access LEVEL | --operator] [--days N] | list | revoke NAME",
-                                                "Who may use the HTTP API",
-                                                1,
-                                                2)
-                                        .with(List.of("--operator"), List.of("--access", "--days"))))
-                .allow(Access.READ_ONLY, "status")
-                .localOnly("token")
-                .answers(
-                        "{listens:text?, problem:text?, certificate:text?, connections:integer, "
-                                + "maxConnections:integer, tokens:integer}",
-                        "status");
+                "http",
+                Command.named("status", "Show the address and the connections of the HTTP API")
+                        .access(Access.READ_ONLY)
+                        .answers("{listens:text?, problem:text?, certificate:text?, connections:integer, "
+                                + "maxConnections:integer, tokens:integer}")
+                        .runs(a -> Table.single(node.status())),
+                Command.named("token", "Create, list or revoke tokens for the HTTP API")
+                        .subcommand(Command.named("new", "Create a token and print its secret once")
+                                .alias("create")
+                                .argument("NAME", "A name for the token, shown in the audit record")
+                                .option(
+                                        "--access LEVEL",
+                                        keyword("read-only", "limited", "standard", "full")
+                                                .orElse("read-only"),
+                                        "The access level of the token")
+                                .option("--operator", "Grant full access and the right to sign with the node's key")
+                                .option(
+                                        "--ttl|--days DURATION",
+                                        duration(ChronoUnit.DAYS)
+                                                .between("0", "3650d")
+                                                .orElse("90d"),
+                                        "The lifetime of the token, or 0 for no expiry")
+                                .example("grafana --ttl 30d")
+                                .runs(this::create))
+                        .subcommand(Command.named("list", "List the tokens").runs(a -> list()))
+                        .subcommand(Command.named("revoke", "Revoke a token")
+                                .argument("NAME", "The name or the ID of the token")
+                                .example("grafana")
+                                .runs(this::revoked))
+                        .localOnly()
+                        .build());
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
-        return switch (kind) {
-            case "NAME" ->
-                before.equals(List.of("revoke"))
-                        ? tokens.list().stream().map(Token::name).toList()
-                        : List.of();
-            case "LEVEL", "--access" -> List.of("read-only", "limited", "standard", "full");
-            default -> List.of();
-        };
+        return kind.equals("NAME") && before.equals(List.of("revoke"))
+                ? tokens.list().stream().map(Token::name).toList()
+                : List.of();
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws IOException {
-        return command.equals("status")
-                ? Table.single(node.status())
-                : switch (a.word(0)) {
-                    case "new" -> made(a);
-                    case "list" -> list(a);
-                    case "revoke" -> revoked(a);
-                    default ->
-                        throw new UsageException(
-                                "There is no `http token %s`; there are new, list, revoke.".formatted(a.word(0)));
-                };
-    }
-
-    private Table made(Arguments a) throws IOException {
-        int days = a.number("--days", DAYS);
-        if (days < 0 || days > MAX_DAYS) {
-            throw new UsageException(
-                    "--days takes 1 to %d, or 0 for a token that does not expire.".formatted(MAX_DAYS));
-        }
-        Access access = Access.parse(a.option("--access", Access.READ_ONLY.text()));
-        if (access == Access.RESTRICTED) {
-            throw new UsageException("A token with restricted access could do nothing.");
-        }
+    private Table create(Arguments a) throws IOException {
         boolean signs = a.has("--operator");
         if (signs && a.has("--access")) {
-            throw new UsageException("An operator's token has full access; leave --access out.");
+            throw new UsageException("Options --operator and --access are mutually exclusive.");
         }
         Tokens.Made made = tokens.make(
-                a.word(1),
-                signs ? Access.FULL : access,
+                a.text("NAME"),
+                signs ? Access.FULL : Access.parse(a.text("--access")),
                 signs,
-                days == 0 ? Optional.empty() : Optional.of(Duration.ofDays(days)));
+                Optional.of(a.duration("--ttl")).filter(ttl -> !ttl.isZero()));
         Map<String, Object> values = values(made.token());
         values.put("token", made.secret());
         return Table.single(values);
@@ -119,16 +104,14 @@ public final class HttpCommands implements CommandGroup {
         return values;
     }
 
-    private Table list(Arguments a) {
-        if (a.words().size() > 1) {
-            throw new UsageException("Too many words.");
-        }
+    private Table list() {
         Table table = Table.of("name", "id", "access", "made", "expires");
         tokens.list().forEach(token -> table.row(values(token).values().toArray()));
         return table;
     }
 
     private String revoked(Arguments a) throws IOException {
-        return "The token %s is revoked.".formatted(tokens.revoke(a.word(1)).name());
+        return "The token %s is revoked."
+                .formatted(tokens.revoke(a.text("NAME")).name());
     }
 }

@@ -15,11 +15,11 @@ record Options(Path dist, Path home, boolean acceptCore, boolean interactive, Li
 
     static final String USAGE = """
             Usage: mycelium up [--home DIR] [--no-shell] [--accept-core]
-                   mycelium restore FILE [--home DIR]   make a node home of a backup
-                   mycelium SCOPE COMMAND [ARGS]...   a command for the running node, e.g. component list --json
-              --home DIR      the node home (default: $MYCELIUM_HOME, else ~/.mycelium/node)
-              --no-shell      do not open the shell, run until SIGTERM
-              --accept-core   trust the key that signed this core, in place of the one trusted so far
+                   mycelium restore FILE [--home DIR]   Restore a node home from a backup
+                   mycelium SCOPE COMMAND [ARGUMENTS]   Run a command on the running node
+              --home DIR      The node home (default: $MYCELIUM_HOME, else ~/.mycelium/node)
+              --no-shell      Do not open the shell; run until SIGTERM
+              --accept-core   Trust the key that signed this core instead of the previously trusted key
             """;
 
     // A runtime without the module jdk.internal.le has no console where there is no terminal.
@@ -33,7 +33,7 @@ record Options(Path dist, Path home, boolean acceptCore, boolean interactive, Li
             switch (args[i]) {
                 case "--home" -> {
                     if (++i == args.length) {
-                        throw new LaunchException(ExitCode.USAGE, "--home needs a folder.\n" + USAGE);
+                        throw new LaunchException(ExitCode.USAGE, "--home requires a directory.\n" + USAGE);
                     }
                     home = Path.of(args[i]);
                 }

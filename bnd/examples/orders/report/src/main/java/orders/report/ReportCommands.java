@@ -1,8 +1,5 @@
 package orders.report;
 
-import java.io.PrintStream;
-import java.util.List;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -23,12 +20,12 @@ public final class ReportCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of("report", List.of(Command.of("order", "ITEM", "Place an order", 1, 1)))
-                .answers("text", "order");
-    }
-
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) {
-        return orders.place(arguments.word(0));
+        return CommandList.of(
+                "report",
+                Command.named("order", "Place an order")
+                        .argument("ITEM", "The item to order")
+                        .answers("text")
+                        .example("tea")
+                        .runs(a -> orders.place(a.text("ITEM"))));
     }
 }

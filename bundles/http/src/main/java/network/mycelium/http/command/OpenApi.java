@@ -10,13 +10,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mycelium.http.command.CommandRoutes.Route;
 import network.mycelium.node.command.AnswerSchema;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandHelp;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.node.command.Parameter;
 
 /// Describes the API by OpenAPI 3.1: what is the same on every node stands in `openapi.json`; the operations are made
 /// from the commands that there are.
@@ -72,15 +76,18 @@ final class OpenApi {
         operation.put("summary", command.summary());
         operation.put(
                 "description",
-                "In a shell: `%s`.%s"
+                "%sIn a shell: `%s`.%s"
                         .formatted(
+                                command.declaration().details().isEmpty()
+                                        ? ""
+                                        : command.declaration().details() + " ",
                                 (route.name() + " " + command.usage()).strip(),
                                 command.usesKey() ? " It takes a token made with --operator." : ""));
         operation.put("security", List.of(Map.of("token", List.of(route.access().text()))));
         if (route.reads()) {
-            operation.put("parameters", parameters(command));
+            operation.put("parameters", parameters(route));
         } else {
-            operation.put("requestBody", body(command));
+            operation.put("requestBody", body(route));
         }
         Map<String, Object> responses = new LinkedHashMap<>();
         Stream.of(List.of("200"), ERRORS, route.reads() ? List.<String>of() : BODY_ERRORS)
@@ -105,7 +112,8 @@ final class OpenApi {
         }
     }
 
-    private static List<Object> parameters(Command command) {
+    private static List<Object> parameters(Route route) {
+        Command command = route.command();
         List<Object> parameters = new ArrayList<>();
         if (command.most() > 0) {
             parameters.add(Map.of(
@@ -116,21 +124,25 @@ final class OpenApi {
                     "required",
                     command.least() > 0,
                     "description",
-                    "As often as there are words, in their order.",
+                    "Repeat it for each argument, in their order." + arguments(route),
                     "schema",
-                    words(command)));
+                    words(route)));
         }
-        options(command)
-                .forEach((name, schema) -> parameters.add(Map.of("name", name, "in", "query", "schema", schema)));
+        options(route).forEach((name, schema) -> {
+            Map<String, Object> parameter = new LinkedHashMap<>(Map.of("name", name, "in", "query", "schema", schema));
+            Optional.ofNullable(schema.get("description")).ifPresent(text -> parameter.put("description", text));
+            parameters.add(parameter);
+        });
         return parameters;
     }
 
-    private static Map<String, Object> body(Command command) {
+    private static Map<String, Object> body(Route route) {
+        Command command = route.command();
         Map<String, Object> properties = new LinkedHashMap<>();
         if (command.most() > 0) {
-            properties.put("words", words(command));
+            properties.put("words", words(route));
         }
-        Map<String, Object> options = options(command);
+        Map<String, Map<String, Object>> options = options(route);
         if (!options.isEmpty()) {
             properties.put("options", Map.of("type", "object", "properties", options, "additionalProperties", false));
         }
@@ -144,10 +156,12 @@ final class OpenApi {
         return Map.of("required", command.least() > 0, "content", Map.of("application/json", Map.of("schema", schema)));
     }
 
-    private static Map<String, Object> words(Command command) {
+    private static Map<String, Object> words(Route route) {
+        Command command = route.command();
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("type", "array");
         schema.put("items", Map.of("$ref", "#/components/schemas/Word"));
+        schema.put("description", "The arguments, in their order." + arguments(route));
         schema.put("minItems", command.least());
         if (command.most() < Integer.MAX_VALUE) {
             schema.put("maxItems", command.most());
@@ -155,14 +169,45 @@ final class OpenApi {
         return schema;
     }
 
-    /// By their names without dashes, in the order of the alphabet.
-    private static Map<String, Object> options(Command command) {
-        Map<String, Object> options = new LinkedHashMap<>();
-        Stream.concat(command.flags().stream(), command.valued().stream())
-                .sorted()
-                .forEach(option -> options.put(
-                        option.substring("--".length()),
-                        Map.of("type", command.flags().contains(option) ? "boolean" : "string")));
+    /// Describes the subcommands and arguments as a Markdown list.
+    private static String arguments(Route route) {
+        var text = new StringBuilder();
+        for (CommandHelp page : CommandHelp.of(route.scope(), route.command()).pages()) {
+            boolean isSubcommand = !page.path().equals(route.name());
+            if (isSubcommand) {
+                text.append("\n- `%s`: %s"
+                        .formatted(page.command().name(), page.command().summary()));
+            }
+            for (Parameter argument : page.command().declaration().arguments()) {
+                text.append("\n%s- `%s`: %s"
+                        .formatted(isSubcommand ? "  " : "", argument.usage(), CommandHelp.describe(argument)));
+            }
+        }
+        return text.toString();
+    }
+
+    /// By their names without dashes, in alphabetical order. Values are strings, because most types accept units.
+    private static Map<String, Map<String, Object>> options(Route route) {
+        Command command = route.command();
+        Map<String, Parameter> declared = new TreeMap<>();
+        CommandHelp.of(route.scope(), command).pages().stream()
+                .flatMap(page -> page.options().stream())
+                .forEach(option -> option.names().forEach(name -> declared.putIfAbsent(name, option)));
+        Map<String, Map<String, Object>> options = new TreeMap<>();
+        Stream.concat(command.flags().stream(), command.valued().stream()).forEach(name -> {
+            Map<String, Object> schema = new LinkedHashMap<>();
+            schema.put("type", command.flags().contains(name) ? "boolean" : "string");
+            Parameter option = declared.get(name);
+            if (option != null) {
+                schema.put(
+                        "description",
+                        name.equals(option.name())
+                                ? CommandHelp.describe(option)
+                                : "An alias of " + option.name().substring("--".length()));
+                option.type().defaultValue().ifPresent(value -> schema.put("default", value));
+            }
+            options.put(name.substring("--".length()), schema);
+        });
         return options;
     }
 }

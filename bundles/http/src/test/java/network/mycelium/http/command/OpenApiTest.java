@@ -12,6 +12,7 @@ import java.util.Map;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.ValueType;
 import org.junit.jupiter.api.Test;
 
 /// The description of the API is OpenAPI, and says of each command how it is called.
@@ -107,6 +108,26 @@ class OpenApiTest {
                 .getContent()
                 .get("application/json")
                 .getSchema();
+    }
+
+    @Test
+    void declared_arguments_and_options_have_their_descriptions_and_defaults() {
+        Command history = Command.named("history", "List events")
+                .argument("[NAME]", "The component")
+                .option("--limit|--count N", ValueType.integer(1, 99).orElse(20), "Number of events")
+                .access(Access.READ_ONLY)
+                .runs(a -> "");
+        SwaggerParseResult result = new OpenAPIV3Parser()
+                .readContents(new OpenApi(new CommandRoutes(Map.of()), "1")
+                        .describe(List.of(CommandList.of("node", history))));
+
+        assertThat(result.getMessages()).isEmpty();
+        assertThat(result.getOpenAPI().getPaths().get("/node/history").getGet().getParameters())
+                .extracting(parameter -> parameter.getName() + ": " + parameter.getDescription())
+                .containsExactly(
+                        "word: Repeat it for each argument, in their order.\n- `[NAME]`: The component",
+                        "count: An alias of limit",
+                        "limit: Number of events (1 to 99; default: 20)");
     }
 
     @Test

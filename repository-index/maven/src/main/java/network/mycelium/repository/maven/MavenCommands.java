@@ -10,6 +10,7 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Declaration;
 import network.mycelium.node.command.Table;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.maven.bundle.Jars;
@@ -36,37 +37,36 @@ public final class MavenCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "maven",
-                        List.of(
-                                Command.of("settings", "", "Show the Maven repositories and settings in use", 0, 0),
-                                Command.of(
-                                        "dependencies",
-                                        "COORDINATES",
-                                        "Download an artifact and list its runtime dependencies",
-                                        1,
-                                        1),
-                                Command.of(
-                                        "features",
-                                        "SOURCE",
-                                        "List the features of a Karaf features file, given as a path or by coordinates",
-                                        1,
-                                        1)))
-                .localOnly("settings", "dependencies", "features")
-                .answers("[setting, value]", "settings")
-                .answers("[artifact, bundle, bytes:integer]", "dependencies")
-                .answers("[feature, version, description]", "features");
+                "maven",
+                Command.named("settings", "Show the Maven repositories and settings in use")
+                        .localOnly()
+                        .answers("[setting, value]")
+                        .runs(inSession((session, a) -> settings(session))),
+                Command.named("dependencies", "Download an artifact and list its runtime dependencies")
+                        .argument("COORDINATES", "The Maven coordinates of the artifact")
+                        .localOnly()
+                        .answers("[artifact, bundle, bytes:integer]")
+                        .example("mvn:org.apache.commons/commons-text/1.13.0")
+                        .runs(inSession(
+                                (session, a) -> dependencies(session, Coordinates.parse(a.text("COORDINATES"))))),
+                Command.named("features", "List the features in a Karaf features file")
+                        .argument("SOURCE", "The path or the Maven coordinates of the file")
+                        .localOnly()
+                        .answers("[feature, version, description]")
+                        .example("features.xml")
+                        .runs(inSession(MavenCommands::features)));
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws Exception {
-        try (MavenSession session = converter.session(warning -> warn(warning, arguments, out))) {
-            return switch (command) {
-                case "settings" -> settings(session);
-                case "dependencies" -> dependencies(session, Coordinates.parse(arguments.word(0)));
-                case "features" -> features(session, arguments);
-                default -> throw new IllegalArgumentException("There is no command " + command);
-            };
-        }
+    private interface SessionQuery {
+        Table run(MavenSession session, Arguments arguments) throws Exception;
+    }
+
+    private Declaration.Handler inSession(SessionQuery query) {
+        return (arguments, out) -> {
+            try (MavenSession session = converter.session(warning -> warn(warning, arguments, out))) {
+                return query.run(session, arguments);
+            }
+        };
     }
 
     private static void warn(String warning, Arguments arguments, PrintStream out) {

@@ -1,11 +1,10 @@
 package network.mycelium.repository.peers;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.nio.file.Path;
-import java.util.List;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -32,28 +31,18 @@ public final class OfferCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "network",
-                        List.of(
-                                Command.of(
-                                        "publish",
-                                        "FOLDER PUBLISHER",
-                                        "Offer a repository folder to the whole network",
-                                        2,
-                                        2),
-                                Command.of("repositories", "", "The publishers whom the network uses", 0, 0)))
-                .allow(Access.READ_ONLY, "repositories")
-                .usesKey("publish")
-                .localOnly("publish")
-                .answers("[publisher, sequence:integer, bundles:integer, problem]", "repositories");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        NetworkRepository all = NetworkIdentity.needed(repository);
-        return switch (command) {
-            case "publish" -> publish(all, a.path(0), a.word(1));
-            case "repositories" -> repositories(all);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                        Command.named("publish", "Offer a signed repository to the whole network")
+                                .argument("DIRECTORY", PATH, "The repository that `repo publish` wrote")
+                                .argument("PUBLISHER", "The public key that signed it, as `repo keygen` printed it")
+                                .usesKey()
+                                .example("./repo ed25519:KEY")
+                                .runs(a -> publish(
+                                        NetworkIdentity.needed(repository), a.file("DIRECTORY"), a.text("PUBLISHER"))),
+                        Command.named("repositories", "List the publishers whose bundles the network uses")
+                                .access(Access.READ_ONLY)
+                                .answers("[publisher, sequence:integer, bundles:integer, problem]")
+                                .runs(a -> repositories(NetworkIdentity.needed(repository))))
+                .topic("Repositories");
     }
 
     private static Object publish(NetworkRepository all, Path folder, String publisher) throws Exception {

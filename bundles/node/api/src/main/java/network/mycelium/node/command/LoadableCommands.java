@@ -13,7 +13,12 @@ public interface LoadableCommands {
     ///
     /// @param command what its index says; how many words it takes, and which options, is not known
     /// @param component that brings it; the command `component load` loads it
-    record Loadable(String scope, Command command, String component) {}
+    /// @param help the text of its `--help`; empty if the index has none
+    record Loadable(String scope, Command command, String component, String help) {
+        public Loadable(String scope, Command command, String component) {
+            this(scope, command, component, "");
+        }
+    }
 
     /// At most 1,000, in the order of their names; of several with one name that of the first component.
     ///

@@ -1,12 +1,10 @@
 package network.mycelium.node.provider;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -44,34 +42,21 @@ public final class NodeCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "node",
-                        List.of(
-                                Command.of("status", "", "This node in short", 0, 0),
-                                Command.of(
-                                        "metrics",
-                                        "[TEXT]",
-                                        "What is counted and measured, as Prometheus reads it",
-                                        0,
-                                        1),
-                                Command.of("stop", "", "Stop the node", 0, 0),
-                                Command.of("restart", "", "Stop and start the node, in the same process", 0, 0)))
-                .allow(Access.READ_ONLY, "status", "metrics")
-                .answers(
-                        "{home, process:integer, core, java, uptime seconds:integer, bundles:integer, "
-                                + "heap used bytes:integer, heap limit bytes:integer, resident bytes:integer, ...}",
-                        "status")
-                .answers("texts", "metrics");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "status" -> status();
-            case "metrics" -> metrics(a.word(0, ""));
-            case "stop" -> stop();
-            case "restart" -> restart();
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                "node",
+                Command.named("status", "Show the version, uptime, network and memory use of this node")
+                        .access(Access.READ_ONLY)
+                        .answers("{home, process:integer, core, java, uptime seconds:integer, bundles:integer, "
+                                + "heap used bytes:integer, heap limit bytes:integer, resident bytes:integer, ...}")
+                        .runs(a -> status()),
+                Command.named("metrics", "Print the metrics in the Prometheus text format")
+                        .argument("[TEXT]", "Print only metrics whose name contains this text")
+                        .access(Access.READ_ONLY)
+                        .answers("texts")
+                        .example("libp2p")
+                        .runs(a -> metrics(a.option("TEXT", ""))),
+                Command.named("stop", "Stop the node").runs(a -> stop()),
+                Command.named("restart", "Restart the node within the same process")
+                        .runs(a -> restart()));
     }
 
     private Object status() {

@@ -1,12 +1,9 @@
 package network.mycelium.node.provider;
 
-import java.io.PrintStream;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -30,24 +27,14 @@ public final class ResourceCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "node",
-                        List.of(Command.of(
-                                        "resources",
-                                        "[--reserved]",
-                                        "Memory beside the heap, disk, processors and GPUs: total, reserved, free; or who has reserved what",
-                                        0,
-                                        0)
-                                .flags("--reserved")))
-                .allow(Access.READ_ONLY, "resources")
-                .answers(
-                        "[resource, unit, total:integer, reserved:integer, free:integer] | [bundle, purpose, "
-                                + "memory:integer, disk:integer, processors:integer, gpus:integer]",
-                        "resources");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) {
-        return a.has("--reserved") ? reserved() : usage();
+                "node",
+                Command.named("resources", "Show total, reserved and free off-heap memory, disk space, CPUs and GPUs")
+                        .option("--reserved", "List the reservations of each bundle instead")
+                        .access(Access.READ_ONLY)
+                        .answers("[resource, unit, total:integer, reserved:integer, free:integer] | [bundle, purpose, "
+                                + "memory:integer, disk:integer, processors:integer, gpus:integer]")
+                        .example("--reserved")
+                        .runs(a -> a.has("--reserved") ? reserved() : usage()));
     }
 
     private Table usage() {

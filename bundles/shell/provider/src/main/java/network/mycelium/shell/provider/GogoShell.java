@@ -116,12 +116,11 @@ public final class GogoShell implements Shell {
         called.arguments().stream()
                 .filter(word -> !user.local() && word.startsWith("--"))
                 .map(word -> word.split("=", 2)[0])
-                .filter(word ->
-                        word.endsWith("-file") || called.command().usage().contains(word + " FILE"))
+                .filter(called.command()::takesFile)
                 .findFirst()
                 .ifPresent(option -> {
                     throw new IllegalArgumentException(
-                            option + " names a file of this machine; it is given in the node's own shell only.");
+                            option + " names a file on this host; it can be used in the node's own shell only.");
                 });
     }
 
@@ -135,12 +134,13 @@ public final class GogoShell implements Shell {
             checkFiles(called, user);
             if (!called.command().isThere()) {
                 if (Words.asks(called.arguments(), "--help")) {
-                    call.out().println(called.command().help());
+                    call.out().println(called.command().help(called.arguments()));
                     return 0;
                 }
                 load(called, error, call::onCancel, user);
                 called = commands.get(OnDemand.withoutYes(words));
                 called.command().check(user);
+                checkFiles(called, user);
             }
             awaitNeeds(called, user);
             if (!user.local() && abandoned.get() >= MAX_ABANDONED) {
@@ -188,13 +188,19 @@ public final class GogoShell implements Shell {
     /// Lines in Gogo's language may name such commands, too.
     private Object missing(CommandSession session, List<Object> words, User user) throws Exception {
         List<String> call = words.stream().map(String::valueOf).toList();
-        Called called = commands.findLoadable(call)
+        // Gogo does not know aliases.
+        Called called = commands.find(call.subList(0, 1))
+                .filter(found -> found.command().ours() && call.getFirst().contains(":"))
+                .or(() -> commands.findLoadable(call))
                 .orElseThrow(() -> new IllegalArgumentException("Command not found: " + call.getFirst()));
         called.command().check(user);
-        // The line is cancelled as a whole.
-        load(called, System.err, cancel -> {}, user);
-        return ((Function) session.get(called.command().name()))
-                .execute(session, OnDemand.withoutYes(words.subList(1, words.size())));
+        List<Object> arguments = words.subList(1, words.size());
+        if (!called.command().isThere()) {
+            // The line is cancelled as a whole.
+            load(called, System.err, cancel -> {}, user);
+            arguments = OnDemand.withoutYes(arguments);
+        }
+        return ((Function) session.get(called.command().name())).execute(session, arguments);
     }
 
     /// One that is not there may come with a bundle that is still to start, or to be loaded.

@@ -185,7 +185,7 @@ class ConsoleTest {
     void who_has_full_access_has_the_language_and_all_others_have_commands() throws Exception {
         assertThat(session(OWNER, "x = 6; test:echo $x\r\u0004")).contains("echo [6]");
         assertThat(session(READER, "test echo $x 'a b'\rtest:load y\rfelix:lb\rx = 6\r\u0004"))
-                .contains("echo [$x, a b]", "test:load takes full", "felix:lb takes full", "no command x =")
+                .contains("echo [$x, a b]", "test:load requires full", "felix:lb requires full", "no command x =")
                 .doesNotContain("load [y]", "all bundles");
     }
 

@@ -249,7 +249,7 @@ class GogoShellTest {
         var desk = new User("desk", "http token 1", Access.FULL, Origin.HTTP_OPERATOR);
         assertThat(test.run(desk, "test", "sign").exit()).isZero();
         assertThat(test.run(desk, "test", "trust").err()).contains("own shell only");
-        assertThat(test.run(desk, "test", "sign", "--key", "/x").err()).contains("--key names a file of this machine");
+        assertThat(test.run(desk, "test", "sign", "--key", "/x").err()).contains("--key names a file on this host");
         given.clear();
 
         var control = new User("o", "o", Access.FULL, Origin.CONTROL_SOCKET);
@@ -266,7 +266,7 @@ class GogoShellTest {
     void an_option_that_names_a_file_of_the_node_is_given_at_the_node_only(Origin origin) {
         Answer refused = test.run(new User("x", "12D3x", Access.FULL, origin), "test", "echo", "--value-file", "a=/x");
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("--value-file names a file of this machine", "own shell only");
+        assertThat(refused.err()).contains("--value-file names a file on this host", "own shell only");
         assertThat(given).isEmpty();
         assertThat(test.run(TestShell.OPERATOR, "test", "echo", "--value-file", "a=/x")
                         .err())
@@ -279,7 +279,7 @@ class GogoShellTest {
         assertThat(test.run(TestShell.OPERATOR, "felix", "stop", "18").out()).contains("String 18");
         assertThat(test.run(TestShell.OPERATOR, "felix", "stop", "1x").out()).contains("String 1x");
         assertThat(test.record).hasSize(3).first().asString().contains("felix:lb");
-        assertThat(test.run(SSH_READER, "felix", "lb").err()).contains("felix:lb takes full");
+        assertThat(test.run(SSH_READER, "felix", "lb").err()).contains("felix:lb requires full");
         assertThat(test.run(TestShell.member(Access.FULL), "felix", "lb").err()).contains("own shell only");
         assertThat(test.run(ORDER, "felix:lb").err()).contains("own shell only");
     }
@@ -289,7 +289,7 @@ class GogoShellTest {
         test.add(new Help(test.context));
         test.foreign("odd", "lb", new Listing(), Map.of("mycelium.access", "everybody"));
         assertThat(test.run(TestShell.OPERATOR, "help", "odd").out()).contains("lb");
-        assertThat(test.run(SSH_READER, "odd", "lb").err()).contains("odd:lb takes full");
+        assertThat(test.run(SSH_READER, "odd", "lb").err()).contains("odd:lb requires full");
     }
 
     @Test
@@ -298,7 +298,7 @@ class GogoShellTest {
                 new String[] {"test", "load"}, new String[] {"test:load"}, new String[] {"TEST:LOAD"}, new String[] {
                     "Test", "lOAD"
                 })) {
-            assertThat(test.run(SSH_READER, words).err()).contains("read-only access", "test:load takes standard");
+            assertThat(test.run(SSH_READER, words).err()).contains("read-only access", "test:load requires standard");
         }
         assertThat(given).isEmpty();
         assertThat(test.run(TestShell.OPERATOR, "TEST:LOAD").exit()).isZero();
@@ -310,7 +310,7 @@ class GogoShellTest {
                 .isEqualTo("{\"error\":\"it failed with password=s3cret\"}");
         assertThat(test.run(TestShell.OPERATOR, "test", "wait", "too", "many", "--json")
                         .err())
-                .startsWith("{\"error\":\"Too many words.\\nUsage: test:wait");
+                .startsWith("{\"error\":\"Too many arguments.\\nUsage: test wait");
         assertThat(test.run(TestShell.OPERATOR, "test", "fail").err().strip())
                 .isEqualTo("it failed with password=s3cret");
     }
@@ -342,7 +342,7 @@ class GogoShellTest {
     void a_usage_error_says_how_the_command_is_written() {
         assertThat(test.run(TestShell.OPERATOR, "test", "numbered", "--number", "x")
                         .err())
-                .isEqualTo("--number needs a whole number, not x.\nUsage: test:numbered [--number N] [--json]\n");
+                .isEqualTo("Invalid --number \"x\": expected an integer.\nUsage: test numbered [--number N]\n");
     }
 
     @Test
@@ -354,7 +354,7 @@ class GogoShellTest {
             assertThat(answer.out()).contains("test:echo", "test:load").doesNotContain("felix:lb", "shell:help");
         }
         assertThat(test.run(TestShell.OPERATOR, "test", "--json").out()).startsWith("[{\"command\":\"test:echo\"");
-        assertThat(test.run(TestShell.OPERATOR, "test", "nosuch").err()).contains("`help test` lists those of test");
+        assertThat(test.run(TestShell.OPERATOR, "test", "nosuch").err()).contains("See `help test`");
         assertThat(given).isEmpty();
     }
 

@@ -155,7 +155,7 @@ class ScriptTest {
         assertThat(eval("date '+%Y'").out()).matches("\\d{4}\n");
         assertThat(test.run(operator, "head", "--help").out()).contains("Usage: head");
         assertThat(test.run(operator, "source", "--help").out()).contains("Usage: source FILE");
-        assertThat(test.run(operator, "help", "test:say").out()).contains("Print text", "Usage: test:say TEXT...");
+        assertThat(test.run(operator, "help", "test:say").out()).contains("Print text", "Usage: test say TEXT...");
     }
 
     @Test
@@ -232,7 +232,7 @@ class ScriptTest {
                 for (String form : List.of(name, name.substring("gogo:".length()))) {
                     Answer answer = test.run(user, form, here.resolve("notes").toString());
                     assertThat(answer.out()).isEmpty();
-                    assertThat(answer.err()).as(form).containsPattern("takes full|own shell only");
+                    assertThat(answer.err()).as(form).containsPattern("requires full|own shell only");
                 }
             }
         }

@@ -1,10 +1,14 @@
 package network.mycelium.component.provider.command;
 
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.keyword;
+
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,11 +23,11 @@ import network.mycelium.component.Plan;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
@@ -39,6 +43,12 @@ public final class ComponentCommands implements CommandGroup {
     private static final String OPERATOR = "operator";
     /// How often a change is planned while others come before it.
     private static final int MOST_PLANS = 20;
+
+    private static final String VERSIONED = "The component, optionally with a version (@1.2.0) or a range (@[1.2,2))";
+    private static final String FORCE = "Load a quarantined version, or unload a component that others hold";
+    private static final String PLAN =
+            "{component, version, fetch:texts, fetch bytes:integer, install:texts, keep:texts, "
+                    + "stop and remove:texts, free at once:texts, would restart:texts, warnings:texts}";
 
     private final ComponentManager manager;
     private final DirectedComponents directed;
@@ -63,74 +73,45 @@ public final class ComponentCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "component",
-                        List.of(
-                                Command.of("list", "", "Components on this node", 0, 0),
-                                Command.of(
-                                                "info",
-                                                "NAME [--page]",
-                                                "One component, loaded or not; --page: what it is for, and how it is used",
-                                                1,
-                                                1)
-                                        .flags("--page"),
-                                Command.of(
-                                                "plan",
-                                                "load|unload|update|rollback NAME[@VERSIONS]",
-                                                "What a change would do, without doing it",
-                                                2,
-                                                2)
-                                        .flags("--force"),
-                                change("load", "Load a component and keep it across restarts"),
-                                change("unload", "Give a component up; it goes if nobody else needs it"),
-                                change("update", "Update a component or a library, and rewire its dependents"),
-                                change("rollback", "Restore the bundles from before the last update"),
-                                Command.of("why", "NAME", "Who keeps a component loaded", 1, 1),
-                                Command.of("history", "[NAME] [--limit N]", "What happened, the newest first", 0, 1)
-                                        .valued("--limit"),
-                                Command.of("pin", "NAME", "Keep a component loaded and cached, whatever happens", 1, 1),
-                                Command.of("unpin", "NAME", "Undo pin", 1, 1)))
-                .allow(Access.READ_ONLY, "list", "info", "plan", "why", "history")
-                .allow(Access.STANDARD, "load", "unload", "update", "rollback")
-                .answers("[name, version, state, holders:texts, bundles:integer, problem]", "list")
-                .answers(
-                        "{name, version, state, problem, holders:texts, needed by:texts, bundles:texts, "
+                "component",
+                Command.named("list", "List the components on this node")
+                        .access(Access.READ_ONLY)
+                        .answers("[name, version, state, holders:texts, bundles:integer, problem]")
+                        .runs(a -> list()),
+                named("info", "Show the details of a component, loaded or not")
+                        .option("--page", "Print the component's documentation instead")
+                        .access(Access.READ_ONLY)
+                        .answers("{name, version, state, problem, holders:texts, needed by:texts, bundles:texts, "
                                 + "previous, rejected:texts, offered:texts, pinned:flag, restarts:integer} | {name, "
                                 + "version, state, would install:texts, would fetch bytes:integer, warnings:texts} | "
-                                + "text",
-                        "info")
-                .answers(
-                        "{component, version, fetch:texts, fetch bytes:integer, install:texts, keep:texts, "
-                                + "stop and remove:texts, free at once:texts, would restart:texts, warnings:texts}",
-                        "plan")
-                .answers(
-                        "{component, version, installed:texts, removed:texts, restarted:texts, warnings:texts} | "
-                                + "{component, version, "
-                                + "fetch:texts, fetch bytes:integer, install:texts, keep:texts, stop and remove:texts, "
-                                + "free at once:texts, would restart:texts, warnings:texts}",
-                        "load",
-                        "unload",
-                        "update",
-                        "rollback")
-                .answers("[component, kept by, reason]", "why")
-                .answers("[time:time, event, component, version, cause, detail]", "history");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "load" -> change(Change.Kind.LOAD, a, out);
-            case "unload" -> change(Change.Kind.UNLOAD, a, out);
-            case "update" -> change(Change.Kind.UPDATE, a, out);
-            case "rollback" -> change(Change.Kind.ROLLBACK, a, out);
-            case "list" -> list();
-            case "info" -> a.has("--page") ? page(ComponentName.at(a, 0)) : info(ComponentName.at(a, 0));
-            case "plan" -> plan(a);
-            case "why" -> why(ComponentName.at(a, 0));
-            case "history" -> history(a);
-            case "pin" -> pin(ComponentName.at(a, 0), true);
-            case "unpin" -> pin(ComponentName.at(a, 0), false);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                                + "text")
+                        .runs(a -> a.has("--page") ? page(a.text("NAME")) : info(a.text("NAME"))),
+                Command.named("plan", "Show what a change would do, without applying it")
+                        .argument("CHANGE", keyword(Change.Kind.class), "The change to plan")
+                        .argument("NAME[@VERSIONS]", ComponentName.TYPE, VERSIONED)
+                        .option("--force", FORCE)
+                        .access(Access.READ_ONLY)
+                        .answers(PLAN)
+                        .example("load ipfs")
+                        .runs(a -> show(manager.plan(change(a.get("CHANGE", Change.Kind.class), a)))),
+                command(Change.Kind.LOAD, "Load a component and keep it across restarts"),
+                command(Change.Kind.UNLOAD, "Unload a component, unless something else still needs it"),
+                command(Change.Kind.UPDATE, "Update a component or a library, and rewire its dependents"),
+                command(Change.Kind.ROLLBACK, "Restore the bundles from before the last update"),
+                named("why", "List what keeps a component loaded")
+                        .access(Access.READ_ONLY)
+                        .answers("[component, kept by, reason]")
+                        .runs(a -> why(a.text("NAME"))),
+                Command.named("history", "List component events, the newest first")
+                        .argument("[NAME]", "List only the events of this component")
+                        .option("--limit N", integer(0).orElse(20), "Number of events")
+                        .access(Access.READ_ONLY)
+                        .answers("[time:time, event, component, version, cause, detail]")
+                        .example("ipfs --limit 5")
+                        .runs(this::history),
+                named("pin", "Keep a component loaded and cached until it is unpinned")
+                        .runs(a -> pin(a.text("NAME"), true)),
+                named("unpin", "Remove the pin of a component").runs(a -> pin(a.text("NAME"), false)));
     }
 
     @Override
@@ -143,9 +124,26 @@ public final class ComponentCommands implements CommandGroup {
                 : List.of();
     }
 
-    private static Command change(String name, String summary) {
-        return Command.of(name, "NAME[@VERSIONS] [--dry-run] [--force]", summary, 1, 1)
-                .flags("--dry-run", "--force");
+    private static CommandBuilder named(String name, String summary) {
+        return Command.named(name, summary)
+                .argument("NAME", ComponentName.TYPE, "The component")
+                .example("ipfs");
+    }
+
+    private Command command(Change.Kind kind, String summary) {
+        return Command.named(kind.name().toLowerCase(Locale.ROOT), summary)
+                .argument("NAME[@VERSIONS]", ComponentName.TYPE, VERSIONED)
+                .option("--dry-run", "Show the plan without applying it")
+                .option("--force", FORCE)
+                .access(Access.STANDARD)
+                .answers("{component, version, installed:texts, removed:texts, restarted:texts, warnings:texts} | "
+                        + PLAN)
+                .example("ipfs")
+                .runs((a, out) -> apply(change(kind, a), a, out));
+    }
+
+    private static Change change(Change.Kind kind, Arguments a) {
+        return new Change(kind, a.text("NAME"), OPERATOR, a.has("--force"));
     }
 
     private Object list() {
@@ -213,17 +211,6 @@ public final class ComponentCommands implements CommandGroup {
                 .toList();
     }
 
-    private Object plan(Arguments arguments) throws Exception {
-        Change.Kind kind = switch (arguments.word(0)) {
-            case "load" -> Change.Kind.LOAD;
-            case "unload" -> Change.Kind.UNLOAD;
-            case "update" -> Change.Kind.UPDATE;
-            case "rollback" -> Change.Kind.ROLLBACK;
-            default -> throw new UsageException("There is no change " + arguments.word(0) + ".");
-        };
-        return show(manager.plan(new Change(kind, ComponentName.at(arguments, 1), OPERATOR, arguments.has("--force"))));
-    }
-
     private static Table show(Plan plan) {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("component", plan.component());
@@ -239,8 +226,7 @@ public final class ComponentCommands implements CommandGroup {
         return Table.single(values);
     }
 
-    private Object change(Change.Kind kind, Arguments arguments, PrintStream out) throws ComponentException {
-        var change = new Change(kind, ComponentName.at(arguments, 0), OPERATOR, arguments.has("--force"));
+    private Object apply(Change change, Arguments arguments, PrintStream out) throws ComponentException {
         if (arguments.has("--dry-run")) {
             return show(manager.plan(change));
         }
@@ -312,7 +298,7 @@ public final class ComponentCommands implements CommandGroup {
         if (found.isEmpty()) {
             throw new ComponentException(
                     ComponentException.Kind.NOT_FOUND,
-                    "No component %s is loaded; `component list` shows those that are.".formatted(name));
+                    "No component %s is loaded. See `component list`.".formatted(name));
         }
         Table table = Table.of("component", "kept by", "reason");
         for (ComponentStatus c : found) {
@@ -334,11 +320,11 @@ public final class ComponentCommands implements CommandGroup {
     private Object history(Arguments arguments) throws Exception {
         ComponentHistory available = history;
         if (available == null) {
-            throw new IllegalStateException("The database is not available; the log still tells: node:log.");
+            throw new IllegalStateException("The database is not available. See `node log` instead.");
         }
         Table table = Table.of("time", "event", "component", "version", "cause", "detail");
         available
-                .recent(arguments.word(0, ""), arguments.number("--limit", 20))
+                .recent(arguments.word(0, ""), arguments.number("--limit"))
                 .forEach(e -> table.row(e.time(), e.type(), e.component(), e.version(), e.cause(), e.detail()));
         return table;
     }

@@ -1,10 +1,13 @@
 package network.mycelium.component.provider.command;
 
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.ValueType;
 import org.osgi.framework.VersionRange;
 
 /// A component as people name it: `NAME`, `NAME@VERSION` or `NAME@RANGE`.
 final class ComponentName {
+    static final ValueType TYPE = ValueType.parsedBy(ComponentName::checked);
+
     private ComponentName() {}
 
     /// A word that names one, as it is written.
@@ -26,7 +29,7 @@ final class ComponentName {
             return text;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "\"%s\" names no component: %s. Write NAME, NAME@1.2.0 or NAME@[1.2,2)."
+                    "\"%s\" is not a component name: %s. Write NAME, NAME@1.2.0 or NAME@[1.2,2)."
                             .formatted(text, e.getMessage()),
                     e);
         }

@@ -1,6 +1,5 @@
 package network.mycelium.component.provider.command;
 
-import java.io.PrintStream;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,15 +52,13 @@ public final class DiagCommand implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "component",
-                        List.of(Command.of(
-                                "diag",
-                                "NAME",
-                                "Show why a component, bundle or DS component is not up, and its last failure",
-                                1,
-                                1)))
-                .allow(Access.READ_ONLY, "diag")
-                .answers("{name, state, problem, bundles:texts, findings:texts, last failure}", "diag");
+                "component",
+                Command.named("diag", "Show why a component, bundle or DS component is not up, and its last failure")
+                        .argument("NAME", "A component, a bundle or a DS component")
+                        .access(Access.READ_ONLY)
+                        .answers("{name, state, problem, bundles:texts, findings:texts, last failure}")
+                        .example("ipfs")
+                        .runs(this::diagnose));
     }
 
     @Override
@@ -69,8 +66,7 @@ public final class DiagCommand implements CommandGroup {
         return manager.components().stream().map(ComponentStatus::name).toList();
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws ComponentException {
+    private Object diagnose(Arguments arguments) throws ComponentException {
         String name = arguments.word(0);
         List<ComponentStatus> loaded = manager.components().stream()
                 .filter(c -> name.equals(c.name()) || name.equals(c.name() + "@" + c.version()))

@@ -3,6 +3,7 @@ package network.mycelium.component.provider.command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import network.mycelium.component.Director;
 import network.mycelium.component.provider.ManagerConfig;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.Declaration;
 import network.mycelium.node.command.LoadableCommands;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.RepositoryIndex.Provided;
@@ -48,6 +50,10 @@ public final class IndexedCommands implements LoadableCommands {
     public List<Loadable> find(String scope, String name) {
         boolean one = !scope.isEmpty() && !name.isEmpty();
         List<Provided> provided = index.provided(NAMESPACE, one ? scope + ":" + name : "");
+        if (one && provided.isEmpty()) {
+            // The index does not look up aliases.
+            provided = index.provided(NAMESPACE, "");
+        }
         if (provided.isEmpty()) {
             return List.of();
         }
@@ -59,7 +65,9 @@ public final class IndexedCommands implements LoadableCommands {
             if (parts.length == 2
                     && !loaded.contains(command.component())
                     && (scope.isEmpty() || scope.equals(parts[0]))
-                    && (name.isEmpty() || name.equals(parts[1]))) {
+                    && (name.isEmpty()
+                            || name.equals(parts[1])
+                            || aliases(command).contains(name))) {
                 found.putIfAbsent(parts[0] + ":" + parts[1], loadable(parts[0], parts[1], command));
             }
         }
@@ -99,8 +107,27 @@ public final class IndexedCommands implements LoadableCommands {
                 Set.of(),
                 access(said.getOrDefault("access", "")),
                 false,
-                !Boolean.parseBoolean(said.get("remote")));
-        return new Loadable(scope, command, provided.component());
+                !Boolean.parseBoolean(said.get("remote")),
+                "",
+                new Declaration(
+                        aliases(provided),
+                        said.getOrDefault("topic", ""),
+                        "",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty()));
+        String help = said.getOrDefault("help", "")
+                .replace("%0A", "\n")
+                .replace("%5C", "\\")
+                .replace("%25", "%");
+        return new Loadable(scope, command, provided.component(), help);
+    }
+
+    private static List<String> aliases(Provided provided) {
+        String aliases = provided.attributes().getOrDefault("aliases", "");
+        return aliases.isEmpty() ? List.of() : List.of(aliases.split(" "));
     }
 
     /// What an index says that is no level takes the highest.

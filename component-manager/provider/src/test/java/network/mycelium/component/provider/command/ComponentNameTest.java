@@ -26,7 +26,7 @@ class ComponentNameTest {
     void what_names_no_component_is_a_usage_error_that_says_so(String text) {
         assertThatThrownBy(() -> ComponentName.at(of(text), 0))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContaining("\"" + text + "\" names no component")
+                .hasMessageContaining("\"" + text + "\" is not a component name")
                 .hasMessageContaining("NAME@[1.2,2)");
     }
 }

@@ -103,6 +103,18 @@ class IndexedCommandsTest {
     }
 
     @Test
+    void an_alias_finds_the_command_with_its_topic_and_help() {
+        index("a", "a:remove", Map.of("aliases", "rm delete", "topic", "Files", "help", "One%0A100%250A"));
+
+        assertThat(commands.find("a", "rm")).singleElement().satisfies(found -> {
+            assertThat(found.command().name()).isEqualTo("remove");
+            assertThat(found.command().declaration().topic()).isEqualTo("Files");
+            assertThat(found.help()).isEqualTo("One\n100%0A");
+        });
+        assertThat(commands.find("b", "rm")).isEmpty();
+    }
+
+    @Test
     void there_is_an_end_to_them() {
         IntStream.range(0, 1500).forEach(i -> index("c" + i, "scope:c" + i, Map.of()));
         assertThat(commands.find("", "")).hasSize(1000);

@@ -3,7 +3,6 @@ package network.mycelium.repository.provider.command;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.List;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
@@ -37,28 +36,26 @@ public final class ImportCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "network",
-                        List.of(Command.of(
-                                        "import",
-                                        "SOURCE... [--license TEXT] [--feature NAME]",
-                                        "Sign jars, mvn: coordinates, Karaf features or an OSGi repository, and offer them to the network",
-                                        1,
-                                        10_000)
-                                .valued("--license", "--feature")))
-                .usesKey("import")
-                .localOnly("import")
-                .answers("[bundle, version, sha256]", "import");
+                "network",
+                SourceArguments.declare(
+                                Command.named("import", "Sign third-party bundles and offer them to the network"),
+                                "SOURCE...")
+                        .topic("Repositories")
+                        .usesKey()
+                        .localOnly()
+                        .answers("[bundle, version, sha256]")
+                        .example("mvn:org.apache.commons/commons-text/1.13.0")
+                        .runs(this::offer));
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws Exception {
+    private Object offer(Arguments arguments, PrintStream out) throws Exception {
         NetworkRepository repository = network;
         if (repository == null) {
             throw new IllegalStateException(
                     "This node belongs to no network; `network init` makes one, `network join` joins one.");
         }
         try (var sources = new SourceArguments(context, arguments, out)) {
-            NetworkImports.Imported imported = imports.offer(sources.bundles(0), repository);
+            NetworkImports.Imported imported = imports.offer(sources.bundles(), repository);
             if (!imported.inEffect()) {
                 sources.report(
                         Level.INFO,

@@ -1,5 +1,9 @@
 package network.mycelium.repository.provider.command;
 
+import static network.mycelium.node.command.ValueType.LOCATION;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.TEXT;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -31,6 +35,9 @@ import org.osgi.service.component.annotations.Reference;
 /// `repo:` the indexes that this node trusts, and the publisher's tools.
 @Component(service = CommandGroup.class)
 public final class RepositoryCommands implements CommandGroup {
+    private static final String SOURCES = "[location, publisher, sequence:integer, bundles:integer, problem]";
+    private static final String PUBLISHER = "The publisher's public key, as `repo keygen` printed it";
+
     private final RepositoryIndex index;
     private final RepositoryPublisher publisher;
     private final BundleContext context;
@@ -46,67 +53,61 @@ public final class RepositoryCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "repo",
-                        List.of(
-                                Command.of("list", "", "Trusted indexes", 0, 0),
-                                Command.of("refresh", "", "Fetch all indexes anew", 0, 0),
-                                Command.of("add", "URL-or-folder --key PUBLISHER | --unsigned", "Trust an index", 1, 1)
-                                        .flags("--unsigned")
-                                        .valued("--key"),
-                                Command.of("remove", "URL-or-folder", "Forget an index", 1, 1),
-                                Command.of("search", "[TEXT]", "Bundles and components in the indexes", 0, 1),
-                                Command.of("keygen", "FILE", "Make a publisher's key", 1, 1),
-                                Command.of(
-                                                "publish",
-                                                "FOLDER [SOURCE...] --key FILE [--license TEXT] [--feature NAME]",
-                                                "Sign jars, mvn: coordinates or Karaf features and add them to a repository; without any, sign its index for 90 more days",
-                                                1,
-                                                10_000)
-                                        .valued("--key", "--license", "--feature"),
-                                Command.of(
-                                                "verify",
-                                                "FOLDER --key PUBLISHER",
-                                                "Check every signature and digest of a repository",
-                                                1,
-                                                1)
-                                        .valued("--key"),
-                                Command.of(
-                                                "export",
-                                                "FOLDER ARCHIVE --key PUBLISHER",
-                                                "Write a repository into one file",
-                                                2,
-                                                2)
-                                        .valued("--key"),
-                                Command.of(
-                                                "import",
-                                                "ARCHIVE --key PUBLISHER",
-                                                "Verify an archive and trust its index",
-                                                1,
-                                                1)
-                                        .valued("--key")))
-                .allow(Access.READ_ONLY, "list", "search")
-                .allow(Access.LIMITED, "refresh")
-                .localOnly("add", "remove", "keygen", "publish", "export", "import")
-                .answers("[location, publisher, sequence:integer, bundles:integer, problem]", "list", "refresh")
-                .answers("[component, bundle, version, bytes:integer, publisher, licence]", "search")
-                .answers("[bundle, version, verdict]", "verify");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "list" -> sources(index.sources());
-            case "refresh" -> sources(index.refresh());
-            case "add" -> add(a);
-            case "remove" -> remove(location(a));
-            case "search" -> search(a.word(0, ""));
-            case "keygen" -> publisher.generateKey(a.path(0));
-            case "publish" -> publish(a, out);
-            case "verify" -> verify(a);
-            case "export" -> export(a);
-            case "import" -> importArchive(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                "repo",
+                Command.named("list", "List the trusted repositories")
+                        .access(Access.READ_ONLY)
+                        .answers(SOURCES)
+                        .runs(a -> sources(index.sources())),
+                Command.named("refresh", "Download the indexes of all repositories again")
+                        .access(Access.LIMITED)
+                        .answers(SOURCES)
+                        .runs(a -> sources(index.refresh())),
+                Command.named("add", "Add a repository and trust its publisher")
+                        .argument("URL", LOCATION, "The URL or the directory of the repository")
+                        .option("--key PUBLISHER", PUBLISHER)
+                        .option("--unsigned", "Accept an unsigned index, instead of --key")
+                        .example("https://example.org/repo --key ed25519:KEY")
+                        .runs(this::add),
+                Command.named("remove", "Remove a repository")
+                        .argument("URL", LOCATION, "The location that `repo list` shows")
+                        .example("https://example.org/repo")
+                        .runs(a -> remove(location(a))),
+                Command.named("search", "Search the repositories for components and bundles")
+                        .argument("[TEXT]", "Part of a name. Default: list everything")
+                        .access(Access.READ_ONLY)
+                        .answers("[component, bundle, version, bytes:integer, publisher, licence]")
+                        .example("ipfs")
+                        .runs(a -> search(a.option("TEXT", ""))),
+                Command.named("keygen", "Create a publisher's key pair and print its public key")
+                        .argument("FILE", PATH, "The file to write the private key to")
+                        .example("publisher.key")
+                        .runs(a -> publisher.generateKey(a.file("FILE"))),
+                SourceArguments.declare(
+                                Command.named("publish", "Sign bundles and add them to a repository")
+                                        .details("Without a SOURCE, the command signs the index for another 90 days.")
+                                        .argument(
+                                                "DIRECTORY", PATH, "The repository. It is created if it does not exist")
+                                        .requiredOption("--key FILE", PATH, "The private key that `repo keygen` wrote"),
+                                "[SOURCE...]")
+                        .example("./repo app.jar --key publisher.key")
+                        .runs(this::publish),
+                Command.named("verify", "Check every signature and digest of a repository")
+                        .argument("DIRECTORY", PATH, "The repository")
+                        .requiredOption("--key PUBLISHER", TEXT, PUBLISHER)
+                        .answers("[bundle, version, verdict]")
+                        .example("./repo --key ed25519:KEY")
+                        .runs(this::verify),
+                Command.named("export", "Write a repository to an archive")
+                        .argument("DIRECTORY", PATH, "The repository")
+                        .argument("ARCHIVE", PATH, "The file to write")
+                        .requiredOption("--key PUBLISHER", TEXT, PUBLISHER)
+                        .example("./repo repo.zip --key ed25519:KEY")
+                        .runs(this::export),
+                Command.named("import", "Verify an archive and add it as a repository")
+                        .argument("ARCHIVE", PATH, "The file that `repo export` wrote")
+                        .requiredOption("--key PUBLISHER", TEXT, PUBLISHER)
+                        .example("repo.zip --key ed25519:KEY")
+                        .runs(this::importArchive));
     }
 
     @Override
@@ -125,18 +126,12 @@ public final class RepositoryCommands implements CommandGroup {
         return table;
     }
 
-    private static String key(Arguments arguments, String what) {
-        if (!arguments.has("--key")) {
-            throw new UsageException("Say " + what + " with --key.");
-        }
-        return arguments.option("--key", "");
-    }
-
     private Object add(Arguments arguments) throws RepositoryException {
         URI location = location(arguments);
-        Optional<String> key = arguments.has("--unsigned")
-                ? Optional.empty()
-                : Optional.of(key(arguments, "whose index it is (or accept it --unsigned)"));
+        if (!arguments.has("--unsigned") && !arguments.has("--key")) {
+            throw new UsageException("Missing option --key. Use --unsigned to accept an index without a signature.");
+        }
+        Optional<String> key = arguments.has("--unsigned") ? Optional.empty() : Optional.of(arguments.text("--key"));
         return sources(List.of(index.add(location, key)));
     }
 
@@ -169,11 +164,11 @@ public final class RepositoryCommands implements CommandGroup {
 
     private Object publish(Arguments arguments, PrintStream out)
             throws RepositoryException, CommandException, IOException {
-        Path key = arguments.path(key(arguments, "which private key signs"));
+        Path key = arguments.file("--key");
         // A wrong key is reported before anything is downloaded.
         publisher.keyId(key);
         try (var sources = new SourceArguments(context, arguments, out)) {
-            List<BundleFile> bundles = sources.bundles(1);
+            List<BundleFile> bundles = sources.bundles();
             Instant expires = Instant.now().plus(Publisher.VALIDITY).truncatedTo(ChronoUnit.SECONDS);
             Table table = published(publisher.publishFiles(arguments.path(0), key, bundles, expires));
             index.refresh();
@@ -190,7 +185,7 @@ public final class RepositoryCommands implements CommandGroup {
     private Object verify(Arguments arguments) throws RepositoryException {
         Table table = Table.of("bundle", "version", "verdict");
         publisher
-                .verify(arguments.path(0), key(arguments, "which publisher signed it"))
+                .verify(arguments.path(0), arguments.text("--key"))
                 .forEach(c -> table.row(
                         c.bundle().symbolicName(),
                         c.bundle().version(),
@@ -199,12 +194,12 @@ public final class RepositoryCommands implements CommandGroup {
     }
 
     private Object export(Arguments arguments) throws RepositoryException {
-        publisher.exportArchive(arguments.path(0), key(arguments, "which publisher signed it"), arguments.path(1));
+        publisher.exportArchive(arguments.path(0), arguments.text("--key"), arguments.path(1));
         return "Written to " + arguments.word(1) + ".";
     }
 
     private Object importArchive(Arguments arguments) throws RepositoryException {
-        String key = key(arguments, "which publisher signed it");
+        String key = arguments.text("--key");
         Path folder = publisher.importArchive(arguments.path(0), key);
         return sources(List.of(index.add(folder.toUri(), Optional.of(key))));
     }

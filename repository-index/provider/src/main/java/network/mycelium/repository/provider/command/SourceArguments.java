@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandRunner;
 import network.mycelium.node.command.UsageException;
@@ -45,6 +46,17 @@ final class SourceArguments implements AutoCloseable {
         this.directory = Files.createTempDirectory(work, "sources");
     }
 
+    /// Declares these arguments for a command.
+    ///
+    /// @param syntax `SOURCE...` or `[SOURCE...]`
+    static CommandBuilder declare(CommandBuilder command, String syntax) {
+        return command.argument(
+                        syntax,
+                        "The path or URL of a jar, a Karaf features file or an OSGi repository, or mvn: coordinates")
+                .option("--license TEXT", "The licence to record for bundles that declare none")
+                .option("--feature NAME...", "Take only this Karaf feature. Several may be separated by commas");
+    }
+
     /// Logs a message, and prints it unless the output is JSON.
     void report(Level level, String message) {
         System.getLogger(SourceArguments.class.getName()).log(level, message);
@@ -53,10 +65,8 @@ final class SourceArguments implements AutoCloseable {
         }
     }
 
-    /// @param first position of the first source among the arguments
-    List<BundleFile> bundles(int first) throws RepositoryException, CommandException {
-        List<String> sources =
-                arguments.words().subList(first, arguments.words().size());
+    List<BundleFile> bundles() throws RepositoryException, CommandException {
+        List<String> sources = arguments.all("SOURCE");
         var collector = new SourceCollector(new UrlReader(), arguments::path);
         for (String source : sources) {
             collector.add(source);

@@ -24,35 +24,13 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
-import network.mycelium.node.command.UsageException;
 
 /// What the commands of scope `p2p` do on a node that is on the network.
 record Peers(Host host, PubSub pubSub) {
-    private static final int MAX_PINGS = 100;
     private static final Duration WAIT_FOR_ANSWER = Duration.ofSeconds(5);
     private static final Duration WAIT_FOR_FOLLOWERS = Duration.ofSeconds(2);
 
-    Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "peers" -> a.has("--all") ? known() : connected();
-            case "peer" -> info(infoOf(a));
-            case "connect" -> connect(a);
-            case "check" -> check(a.word(0, Multiaddr::parse));
-            case "disconnect" -> disconnect(a.word(0, PeerId::parse));
-            case "ping" -> ping(a);
-            case "protocols" -> protocols(a);
-            case "addresses" -> addresses();
-            case "bandwidth" -> bandwidth();
-            case "limits" -> limits();
-            case "topics" -> topics();
-            case "scores" -> scores();
-            case "publish" -> publish(a);
-            case "follow" -> follow(a, out);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
-    }
-
-    private Object connected() {
+    Object connected() {
         Table table = Table.of("peer", "address", "direction", "security", "streams", "since", "agent");
         for (Connection c : connections()) {
             table.row(
@@ -73,7 +51,7 @@ record Peers(Host host, PubSub pubSub) {
         return sorted;
     }
 
-    private Object known() {
+    Object known() {
         Table table = Table.of("peer", "connected", "certified", "addresses", "agent");
         host.peers().stream()
                 .sorted(Comparator.comparing(PeerInfo::seen).reversed())
@@ -87,13 +65,13 @@ record Peers(Host host, PubSub pubSub) {
     }
 
     private PeerInfo infoOf(Arguments arguments) {
-        PeerId peer = arguments.word(0, PeerId::parse);
+        PeerId peer = arguments.get("PEER", PeerId.class);
         return host.peer(peer)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "Nothing is known of " + peer + "; `p2p peers --all` shows who is known."));
+                .orElseThrow(() -> new IllegalArgumentException("Unknown peer " + peer + ". See `p2p peers --all`."));
     }
 
-    private Object info(PeerInfo info) {
+    Object info(Arguments arguments) {
+        PeerInfo info = infoOf(arguments);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("peer", info.id().toString());
         values.put("connected", host.connection(info.id()).isPresent());
@@ -105,29 +83,29 @@ record Peers(Host host, PubSub pubSub) {
         return Table.single(values);
     }
 
-    private Object connect(Arguments arguments) throws IOException {
+    Object connect(Arguments arguments) throws IOException {
         Connection connection = arguments.word(0).startsWith("/")
                 ? host.connect(arguments.word(0, Multiaddr::parse))
                 : host.connect(arguments.word(0, PeerId::parse), List.of());
         return "Connected to %s at %s.".formatted(connection.peer(), connection.remote());
     }
 
-    private static String check(Multiaddr address) throws IOException {
+    String check(Multiaddr address) throws IOException {
         return "A node answers at %s, after %d ms."
                 .formatted(address, new AddressCheck(WAIT_FOR_ANSWER).millis(address.withoutPeer()));
     }
 
-    private Object disconnect(PeerId peer) {
+    Object disconnect(PeerId peer) {
         if (!host.disconnect(peer)) {
-            throw new IllegalArgumentException("There is no connection to " + peer + "; `p2p peers` shows them.");
+            throw new IllegalArgumentException("There is no connection to " + peer + ". See `p2p peers`.");
         }
         return "Disconnected from " + peer + ".";
     }
 
-    private Object ping(Arguments arguments) throws Exception {
-        PeerId peer = arguments.word(0, PeerId::parse);
+    Object ping(Arguments arguments) throws Exception {
+        PeerId peer = arguments.get("PEER", PeerId.class);
         Table table = Table.of("ping", "milliseconds");
-        int count = number(arguments, "--count", 3, MAX_PINGS);
+        int count = arguments.number("--count");
         for (int i = 1; i <= count; i++) {
             double millis = host.ping(peer, Duration.ofSeconds(10)).toNanos() / 1e6;
             table.row(i, Math.round(millis * 1000) / 1000.0);
@@ -135,15 +113,7 @@ record Peers(Host host, PubSub pubSub) {
         return table;
     }
 
-    private static int number(Arguments arguments, String option, int otherwise, int most) {
-        int number = arguments.number(option, otherwise);
-        if (number < 1 || number > most) {
-            throw new UsageException("Invalid %s %d: expected 1 to %d.".formatted(option, number, most));
-        }
-        return number;
-    }
-
-    private Object protocols(Arguments arguments) {
+    Object protocols(Arguments arguments) {
         Table table = Table.of("protocol");
         var names = arguments.words().isEmpty()
                 ? host.protocols()
@@ -152,19 +122,19 @@ record Peers(Host host, PubSub pubSub) {
         return table;
     }
 
-    private Object addresses() {
+    Object addresses() {
         Table table = Table.of("address");
         host.addresses().forEach(a -> table.row(a.of(host.id()).toString()));
         return table;
     }
 
-    private Object bandwidth() {
+    Object bandwidth() {
         Table table = Table.of("peer", "bytes in", "bytes out", "since");
         connections().forEach(c -> table.row(c.peer(), c.bytesIn(), c.bytesOut(), c.opened()));
         return table;
     }
 
-    private Object limits() {
+    Object limits() {
         Table table = Table.of("scope", "resource", "used", "limit", "refused");
         host.limits()
                 .forEach((scope, resources) -> resources.forEach(
@@ -172,21 +142,21 @@ record Peers(Host host, PubSub pubSub) {
         return table;
     }
 
-    private Object topics() {
+    Object topics() {
         Table table = Table.of("topic", "mesh", "peers", "delivered", "duplicates", "rejected");
         pubSub.topics()
                 .forEach(t -> table.row(t.name(), t.mesh(), t.peers(), t.delivered(), t.duplicates(), t.rejected()));
         return table;
     }
 
-    private Object scores() {
+    Object scores() {
         Table table = Table.of("peer", "score");
         pubSub.scores().forEach(s -> table.row(s.peer(), Math.round(s.score() * 100) / 100.0));
         return table;
     }
 
     /// A node that does not follow the topic joins for this message and leaves again.
-    private Object publish(Arguments arguments) throws InterruptedException {
+    Object publish(Arguments arguments) throws InterruptedException {
         try (Topic topic = pubSub.join(arguments.word(0))) {
             long until = System.nanoTime() + WAIT_FOR_FOLLOWERS.toNanos();
             while (topic.peers().isEmpty() && System.nanoTime() < until) {
@@ -198,9 +168,8 @@ record Peers(Host host, PubSub pubSub) {
         }
     }
 
-    private Object follow(Arguments arguments, PrintStream out) throws Exception {
-        int seconds = number(arguments, "--seconds", 60, 86_400);
-        var left = new CountDownLatch(number(arguments, "--count", Integer.MAX_VALUE, Integer.MAX_VALUE));
+    Object follow(Arguments arguments, PrintStream out) throws Exception {
+        var left = new CountDownLatch(arguments.number("--count", Integer.MAX_VALUE));
         try (Topic topic = pubSub.join(arguments.word(0))) {
             topic.subscribe(message -> {
                 if (left.getCount() == 0) {
@@ -214,7 +183,7 @@ record Peers(Host host, PubSub pubSub) {
                 out.flush();
                 left.countDown();
             });
-            left.await(seconds, TimeUnit.SECONDS);
+            left.await(arguments.duration("--timeout").toMillis(), TimeUnit.MILLISECONDS);
         }
         return null;
     }

@@ -1,9 +1,10 @@
 package network.mycelium.node.provider.backup;
 
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -64,26 +65,32 @@ public final class BackupCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "node",
-                        List.of(Command.of(
-                                        "backup",
-                                        "FILE [--passphrase-file FILE|- | --plain] [--all]",
-                                        "Write all that this node needs to come back into a file; --all: caches too",
-                                        1,
-                                        1)
-                                .with(List.of("--plain", "--all"), List.of("--passphrase-file"))))
-                .answers("{file, bytes:integer, files:integer, made:time, locked:flag}", "backup");
+                "node",
+                Command.named("backup", "Write a backup of this node to a file")
+                        .details(
+                                "The backup includes the node's key. It is encrypted with a passphrase, which the command asks"
+                                        + " for unless an option supplies it. `mycelium restore` reads the backup.")
+                        .argument("FILE", PATH, "The file to write, outside the node home")
+                        .option(
+                                "--passphrase-file FILE",
+                                PATH,
+                                "Read the passphrase from the first line of this file, or of the standard input for -")
+                        .option("--plain", "Do not encrypt the backup")
+                        .option("--all", "Include the caches")
+                        .answers("{file, bytes:integer, files:integer, made:time, locked:flag}")
+                        .example("node.backup --passphrase-file secret.txt")
+                        .runs(this::backup));
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws IOException {
-        Path file = a.path(0).normalize();
+    private Object backup(Arguments a) throws IOException {
+        Path file = a.file("FILE").normalize();
         if (file.startsWith(home)) {
             throw new UsageException(
                     "%s is in the node home, and would be lost with it. Name a file elsewhere.".formatted(file));
         }
         if (!Files.isDirectory(file.getParent()) || Files.isDirectory(file)) {
-            throw new UsageException("%s is a folder, or in a folder that is not there. Name a file.".formatted(file));
+            throw new UsageException(
+                    "%s is a directory, or its directory does not exist. Name a file.".formatted(file));
         }
         Optional<char[]> passphrase = passphrase(a);
         var written = new Object() {
@@ -100,8 +107,8 @@ public final class BackupCommands implements CommandGroup {
         String text =
                 a.has("--passphrase-file") ? a.firstLineOf(a.option("--passphrase-file", "")) : TypedPassphrase.read(a);
         if (text.isEmpty()) {
-            throw new UsageException("The passphrase is empty. Name a file whose first line it is by --passphrase-file,"
-                    + " or say --plain for a backup that anybody can read who gets it.");
+            throw new UsageException(
+                    "The passphrase is empty. Supply one with --passphrase-file, or add --plain for an unencrypted backup.");
         }
         return Optional.of(text.toCharArray());
     }
@@ -125,7 +132,7 @@ public final class BackupCommands implements CommandGroup {
         for (ComponentServiceObjects<BackupSource> objects : sources) {
             BackupSource source = objects.getService();
             if (source == null) {
-                throw new IOException("A bundle that gives files to backups went away. Try again.");
+                throw new IOException("A bundle that contributes to the backup has stopped. Try again.");
             }
             try {
                 theirs.addAll(source.paths());

@@ -1,7 +1,8 @@
 package network.mycelium.node.provider.diagnose;
 
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.io.IOException;
-import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,22 +65,21 @@ public final class Diagnostics implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "node",
-                List.of(Command.of(
-                                "diagnostics",
-                                "[--file FILE]",
-                                "What one needs to know to find a fault; --file: all of it, as a zip without secrets",
-                                0,
-                                0)
-                        .valued("--file")));
+                Command.named("diagnostics", "Collect diagnostic information for a bug report")
+                        .option(
+                                "--file FILE",
+                                PATH,
+                                "Write a full report with logs, settings and threads to this zip file, without secrets")
+                        .example("--file report.zip")
+                        .runs(this::diagnostics));
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws IOException, InterruptedException {
+    private Object diagnostics(Arguments a) throws IOException, InterruptedException {
         Table all = all();
         if (!a.has("--file")) {
             return all;
         }
-        Path file = a.path(a.option("--file", ""));
+        Path file = a.file("--file");
         AtomicFiles.writePrivate(
                 file,
                 to -> Report.write(to, settings.secrets(), report -> {

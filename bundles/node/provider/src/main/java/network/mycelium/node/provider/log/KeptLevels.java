@@ -17,12 +17,17 @@ final class KeptLevels {
             String[] parts = setting.strip().split("\\s*=\\s*", 2);
             try {
                 if (parts.length < 2) {
-                    throw new UsageException("levels takes LOGGER=LEVEL, not %s.".formatted(setting));
+                    throw new UsageException("expected LOGGER=LEVEL.");
                 }
-                levels.put(parts[0].equals(LogNames.ALL) ? "" : parts[0], LogLevel.parse(parts[0], parts[1]));
+                levels.put(parts[0].equals(LogNames.ALL) ? "" : parts[0], LogLevel.parse(parts[1]));
             } catch (UsageException e) {
                 System.getLogger(KeptLevels.class.getName())
-                        .log(Level.WARNING, "in config/{0}.conf {1}", LogCommands.PID, e.getMessage());
+                        .log(
+                                Level.WARNING,
+                                "invalid level {1} in config/{0}.conf: {2}",
+                                LogCommands.PID,
+                                setting,
+                                e.getMessage());
             }
         }
         return levels;

@@ -1,12 +1,15 @@
 package network.mycelium.node.provider.log;
 
+import static network.mycelium.node.command.ValueType.duration;
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
@@ -22,6 +26,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 import network.mycelium.node.provider.settings.Settings;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -41,7 +46,7 @@ public final class LogCommands implements CommandGroup {
     private static final String DEFAULT = "default";
 
     private static final int MAX_ENTRIES = 10_000;
-    private static final int MAX_MINUTES = 7 * 24 * 60;
+    private static final ValueType LEVEL = parsedBy(LogLevel::parse);
 
     private final Path folder;
     private final Settings settings;
@@ -75,71 +80,70 @@ public final class LogCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "node",
-                        List.of(
-                                Command.of(
-                                                "log",
-                                                "[-f] [--follow] [--lines N] [--since TIME] [--until TIME] [--level LEVEL]"
-                                                        + " [--logger NAME]",
-                                                "The end of the log; -f shows also what comes, until Ctrl-C",
-                                                0,
-                                                1)
-                                        .with(
-                                                List.of("--follow"),
-                                                List.of("--lines", "--since", "--until", "--level", "--logger")),
-                                Command.of(
-                                                "log-level",
-                                                "[NAME [LEVEL]] [--minutes N] [--keep]",
-                                                "From which level on a component or package logs; default takes back what was said",
-                                                0,
-                                                2)
-                                        .with(List.of("--keep"), List.of("--minutes"))))
-                .answers("[logger, level, until:time?, kept:flag]", "log-level");
+                "node",
+                Command.named("log", "Show the latest entries of the node's log")
+                        .alias("logs")
+                        .option("--follow|-f", "Keep printing new entries until Ctrl-C")
+                        .option(
+                                "--lines|--tail N",
+                                integer(Integer.MIN_VALUE),
+                                "Number of entries, at most 10000. Default: 20, or 10000 with --since")
+                        .option(
+                                "--since TIME",
+                                parsedBy(LogFilter::moment),
+                                "Omit earlier entries: a duration such as 10m, or a time such as 2026-01-31T12:00:00Z")
+                        .option(
+                                "--until TIME",
+                                parsedBy(LogFilter::moment),
+                                "Omit later entries, with a time as for --since")
+                        .option(
+                                "--level LEVEL",
+                                LEVEL.orElse("trace"),
+                                "Omit entries below this level: error, warning, info, debug or trace")
+                        .option("--logger NAME", "Show only this component, package or class")
+                        .example("--since 1h --level warning")
+                        .runs(this::log),
+                Command.named("log-level", "Show or set the log level of a component or package")
+                        .argument(
+                                "[NAME]",
+                                "A component, a package, a class, or " + LogNames.ALL
+                                        + ". Default: list the levels that are set")
+                        .argument(
+                                "[LEVEL]",
+                                LEVEL.or(DEFAULT),
+                                "The new level: error, warning, info, debug or trace, or default to reset it")
+                        .option(
+                                "--for|--minutes DURATION",
+                                duration(ChronoUnit.MINUTES).between("1s", "7d"),
+                                "Reset the level after this time")
+                        .option("--persist|--keep", "Keep the level across restarts")
+                        .answers("[logger, level, until:time?, kept:flag]")
+                        .example("ipfs debug --for 15m")
+                        .runs(this::level));
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return switch (kind) {
             case "--logger" -> names.known();
-            case "--level" -> LogLevel.names();
-            case "NAME" -> and(names.known(), LogNames.ALL);
-            case "LEVEL" -> and(LogLevel.names(), DEFAULT);
+            case "--level", "LEVEL" -> LogLevel.names();
+            case "NAME" ->
+                Stream.concat(names.known().stream(), Stream.of(LogNames.ALL)).toList();
             default -> List.of();
         };
     }
 
-    private static List<String> and(Collection<String> names, String more) {
-        List<String> all = new ArrayList<>(names);
-        all.add(more);
-        return all;
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "log" -> log(a, out);
-            case "log-level" -> level(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
-    }
-
     private Object log(Arguments a, PrintStream out) throws Exception {
-        if (!a.words().isEmpty() && !a.word(0).equals("-f")) {
-            throw new UsageException("The log takes options, not %s.".formatted(a.word(0)));
-        }
-        Optional<Instant> since =
-                a.all("--since").stream().map(LogFilter::moment).reduce((first, last) -> last);
-        Optional<Instant> until = a.all("--until").stream()
-                .map(time -> LogFilter.moment("--until", time))
-                .reduce((first, last) -> last);
-        if (until.isPresent() && (a.has("--follow") || !a.words().isEmpty())) {
-            throw new UsageException("--until cannot be combined with --follow.");
+        Optional<Instant> since = time(a, "--since");
+        Optional<Instant> until = time(a, "--until");
+        if (until.isPresent() && a.has("--follow")) {
+            throw new UsageException("Options --until and --follow are mutually exclusive.");
         }
         int most = Math.clamp(a.number("--lines", since.isPresent() ? MAX_ENTRIES : 20), 0, MAX_ENTRIES);
         String logger = a.option("--logger", "");
-        var filter = new LogFilter(LogLevel.parse("--level", a.option("--level", "trace")), logger, since, until);
+        var filter = new LogFilter(a.get("--level", LogLevel.class), logger, since, until);
         try (var reader = new LogReader(folder, names.components(), filter)) {
-            if (a.has("--follow") || !a.words().isEmpty()) {
+            if (a.has("--follow")) {
                 check(logger);
                 new LogFollower(reader, a.has("--json")).run(out, most);
                 return null;
@@ -158,6 +162,10 @@ public final class LogCommands implements CommandGroup {
         }
     }
 
+    private static Optional<Instant> time(Arguments a, String option) {
+        return a.has(option) ? Optional.of(a.get(option, Instant.class)) : Optional.empty();
+    }
+
     private void check(String logger) {
         if (!logger.isEmpty()) {
             names.logger(logger);
@@ -171,29 +179,26 @@ public final class LogCommands implements CommandGroup {
         String logger = names.logger(a.word(0));
         if (a.words().size() == 2) {
             set(logger, a);
-        } else if (a.has("--keep") || a.has("--minutes")) {
-            throw new UsageException(
-                    "Say which level: %s or %s.".formatted(String.join(", ", LogLevel.names()), DEFAULT));
+        } else if (a.has("--persist") || a.has("--for")) {
+            throw new UsageException("Missing argument LEVEL.");
         }
         LogLevels.Held effective = new LogLevels.Held(LogLevels.effective(logger), Optional.empty(), false);
         return shown(Map.of(logger, levels.held().getOrDefault(logger, effective)));
     }
 
     private void set(String logger, Arguments a) throws IOException {
-        boolean back = a.word(1).equals(DEFAULT);
-        Optional<LogLevel> level = back ? Optional.empty() : Optional.of(LogLevel.parse("A level", a.word(1)));
-        int minutes = a.number("--minutes", 0);
-        if (a.has("--minutes") && (back || a.has("--keep") || minutes < 1 || minutes > MAX_MINUTES)) {
-            throw new UsageException(
-                    "--minutes takes 1 to %d, and goes with a level that is not kept.".formatted(MAX_MINUTES));
+        boolean back = a.is("LEVEL", DEFAULT);
+        Optional<LogLevel> level = back ? Optional.empty() : Optional.of(a.get("LEVEL", LogLevel.class));
+        if (a.has("--for") && (back || a.has("--persist"))) {
+            throw new UsageException("Option --for cannot be combined with --persist or the level default.");
         }
-        if (a.has("--keep")) {
+        if (a.has("--persist")) {
             keep(logger, level);
         }
-        if (back || a.has("--keep")) {
+        if (back || a.has("--persist")) {
             levels.unset(logger);
         } else {
-            Optional<Duration> time = a.has("--minutes") ? Optional.of(Duration.ofMinutes(minutes)) : Optional.empty();
+            Optional<Duration> time = a.has("--for") ? Optional.of(a.duration("--for")) : Optional.empty();
             levels.set(logger, level.orElseThrow(), time);
         }
     }

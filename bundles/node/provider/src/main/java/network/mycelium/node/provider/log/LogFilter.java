@@ -1,12 +1,11 @@
 package network.mycelium.node.provider.log;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Locale;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import network.mycelium.node.command.Durations;
 import network.mycelium.node.command.UsageException;
 
 /// Which entries of the log are wanted.
@@ -17,26 +16,20 @@ import network.mycelium.node.command.UsageException;
 /// @param until not newer; empty for all
 record LogFilter(LogLevel level, String logger, Optional<Instant> since, Optional<Instant> until)
         implements Predicate<LogEntry> {
-    private static final Pattern AGO = Pattern.compile("\\d{1,9}[smh]");
-
     LogFilter(LogLevel level, String logger, Optional<Instant> since) {
         this(level, logger, since, Optional.empty());
     }
 
-    /// @param time `2026-01-31T12:00:00Z`, or how long ago, as `30s`, `10m` or `2h`
-    /// @throws UsageException if it is none
+    /// @param time `2026-01-31T12:00:00Z`, or how long ago, as `30s`, `1h30m` or `2d`
+    /// @throws UsageException if it is neither
     static Instant moment(String time) {
-        return moment("--since", time);
-    }
-
-    static Instant moment(String option, String time) {
-        if (AGO.matcher(time).matches()) {
-            return Instant.now().minus(Duration.parse("PT" + time.toUpperCase(Locale.ROOT)));
-        }
         try {
-            return Instant.parse(time);
-        } catch (DateTimeParseException e) {
-            throw new UsageException("%s takes 10m, 2h or 2026-01-31T12:00:00Z, not %s.".formatted(option, time), e);
+            // A bare number is refused: it could be a duration or a timestamp.
+            return time.contains(":") || time.matches("[\\d.]+")
+                    ? Instant.parse(time)
+                    : Instant.now().minus(Durations.parse(time, ChronoUnit.SECONDS));
+        } catch (DateTimeParseException | IllegalArgumentException e) {
+            throw new UsageException("expected 10m, 2h or 2026-01-31T12:00:00Z, not \"%s\".".formatted(time), e);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.logging.Level;
+import network.mycelium.node.command.Suggestions;
 import network.mycelium.node.command.UsageException;
 
 /// How grave an entry of the log is, the gravest first.
@@ -32,9 +33,8 @@ enum LogLevel {
                 .orElse(TRACE);
     }
 
-    /// @param what takes it, for the error
     /// @throws UsageException if it is none
-    static LogLevel parse(String what, String text) {
+    static LogLevel parse(String text) {
         return Arrays.stream(values())
                 .filter(each -> each.name().equalsIgnoreCase(text))
                 .findFirst()
@@ -42,8 +42,8 @@ enum LogLevel {
                         .filter(java -> java.getName().equalsIgnoreCase(text))
                         .findFirst()
                         .map(LogLevel::of))
-                .orElseThrow(() ->
-                        new UsageException("%s takes %s, not %s.".formatted(what, String.join(", ", names()), text)));
+                .orElseThrow(() -> new UsageException("expected one of %s, not \"%s\".%s"
+                        .formatted(String.join(", ", names()), text, Suggestions.didYouMean(text, names()))));
     }
 
     static List<String> names() {

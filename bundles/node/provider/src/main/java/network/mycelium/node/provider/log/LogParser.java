@@ -92,7 +92,7 @@ final class LogParser {
             return JsonText.parse(line) instanceof Map<?, ?> fields
                     ? Optional.of(new LogEntry(
                             field(fields, "time"),
-                            LogLevel.parse("level", field(fields, "level")),
+                            LogLevel.parse(field(fields, "level")),
                             field(fields, "logger"),
                             field(fields, "component"),
                             field(fields, "thread"),

@@ -1,16 +1,18 @@
 package network.mycelium.node.provider.settings;
 
+import static network.mycelium.node.command.ValueType.KEY_VALUE;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import network.mycelium.node.setting.Metatype;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -32,13 +34,16 @@ public final class ConfigCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "node",
-                List.of(Command.of(
-                                "config",
-                                "[PID [KEY=VALUE...] [--value-file KEY=FILE]]",
-                                "Show settings and what they mean, or change them; KEY= removes one; a secret comes from a file, or - for the standard input",
-                                0,
-                                100)
-                        .valued("--value-file")));
+                Command.named("config", "Show or change the settings of this node")
+                        .argument("[PID]", "The group of settings. Default: list all groups")
+                        .argument("[KEY=VALUE...]", "A setting to change. KEY= without a value restores its default")
+                        .option(
+                                "--value-file KEY=FILE...",
+                                KEY_VALUE,
+                                "Set a secret to the first line of a file, or of the standard input for -")
+                        .example("network.mycelium.libp2p")
+                        .example("network.mycelium.libp2p listen=/ip4/0.0.0.0/tcp/4001")
+                        .runs(this::config));
     }
 
     /// Keys end with the sign after which the value stands.
@@ -55,10 +60,9 @@ public final class ConfigCommands implements CommandGroup {
         };
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws IOException {
+    private Object config(Arguments arguments, PrintStream out) throws IOException {
         String pid = arguments.word(0, "");
-        Table table = pid.isEmpty() ? settings.all() : config(pid, arguments, out);
+        Table table = pid.isEmpty() ? settings.all() : showOrChange(pid, arguments, out);
         if (!arguments.has("--json")) {
             // The table has room for the beginning only.
             settings.problems(pid).forEach(problem -> out.println("problem: " + problem.text()));
@@ -66,14 +70,10 @@ public final class ConfigCommands implements CommandGroup {
         return table;
     }
 
-    private Table config(String pid, Arguments arguments, PrintStream out) throws IOException {
-        List<String> changes =
-                new ArrayList<>(arguments.words().subList(1, arguments.words().size()));
-        String[] secret = arguments.option("--value-file", "").split("=", 2);
-        if (secret.length == 2) {
-            changes.add(secret[0] + "=" + arguments.firstLineOf(secret[1]));
-        } else if (arguments.has("--value-file")) {
-            throw new UsageException("--value-file takes KEY=FILE");
+    private Table showOrChange(String pid, Arguments arguments, PrintStream out) throws IOException {
+        List<String> changes = new ArrayList<>(arguments.all("KEY"));
+        for (Map.Entry<String, String> secret : arguments.pairs("--value-file").entrySet()) {
+            changes.add(secret.getKey() + "=" + arguments.firstLineOf(secret.getValue()));
         }
         if (changes.isEmpty()) {
             return settings.of(pid);

@@ -147,7 +147,7 @@ class BackupCommandsTest {
     @Test
     void it_is_not_kept_where_it_would_be_lost_with_the_node() {
         assertThat(backup(home.resolve("backup").toString(), "--plain").err()).contains("would be lost with it");
-        assertThat(backup(temp.toString(), "--plain").err()).contains("is a folder");
+        assertThat(backup(temp.toString(), "--plain").err()).contains("is a directory");
         assertThat(backup(temp.resolve("none/backup").toString(), "--plain").err())
                 .contains("in a folder that is not there");
     }

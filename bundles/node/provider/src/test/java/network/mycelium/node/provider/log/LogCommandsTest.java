@@ -107,14 +107,14 @@ class LogCommandsTest {
                 .startsWith("Nothing that logs here is called wether.")
                 .contains("(weather)", "root for all");
         assertThat(run("node", "log-level", "weather", "loud").err())
-                .isEqualTo("A level takes error, warning, info, debug, trace, not loud.");
+                .isEqualTo("Invalid LEVEL: expected one of error, warning, info, debug, trace, not \"loud\".");
         for (String wrong :
                 List.of("weather --keep", "weather debug --minutes 0", "weather debug --minutes 5 --keep")) {
             Answer answer = run(("node log-level " + wrong).split(" "));
             assertThat(answer.exit()).as(wrong).isEqualTo(64);
         }
         assertThat(commands.names("NAME", "log-level", List.of())).contains("weather", "root");
-        assertThat(commands.names("LEVEL", "log-level", List.of("weather"))).contains("debug", "default");
+        assertThat(commands.names("LEVEL", "log-level", List.of("weather"))).contains("debug");
         assertThat(commands.names("--logger", "log", List.of())).containsExactly("weather");
     }
 
@@ -127,7 +127,7 @@ class LogCommandsTest {
                 .contains("snows")
                 .doesNotContain("rains");
         assertThat(run("node", "log", "--since", "2h").out()).isBlank();
-        assertThat(run("node", "log", "--since", "yesterday").err()).endsWith("not yesterday.");
+        assertThat(run("node", "log", "--since", "yesterday").err()).endsWith("not \"yesterday\".");
         assertThat(run("node", "log", "--level", "ERROR").out()).isBlank();
         assertThat(run("node", "log", "--logger", "wether").exit()).isEqualTo(64);
         assertThat(run("node", "log", "what").exit()).isEqualTo(64);

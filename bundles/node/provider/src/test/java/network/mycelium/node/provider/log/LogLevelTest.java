@@ -9,7 +9,7 @@ class LogLevelTest {
     @Test
     void the_names_that_format_1_took_are_aliases() {
         assertThat(Stream.of("SEVERE", "warning", "CONFIG", "fine", "FINER", "FINEST")
-                        .map(name -> LogLevel.parse("--level", name)))
+                        .map(name -> LogLevel.parse(name)))
                 .containsExactly(
                         LogLevel.ERROR,
                         LogLevel.WARNING,

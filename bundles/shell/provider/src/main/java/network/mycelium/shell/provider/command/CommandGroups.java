@@ -18,8 +18,10 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
+import network.mycelium.node.command.CommandHelp;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
+import network.mycelium.node.command.LoadableCommands.Loadable;
 import network.mycelium.node.command.Readiness;
 import network.mycelium.node.command.ServiceMissingException;
 import network.mycelium.node.command.UsageException;
@@ -199,6 +201,7 @@ public final class CommandGroups {
         properties.put(KnownCommand.ACCESS, command.access().name());
         properties.put(KnownCommand.USES_KEY, command.usesKey());
         properties.put(KnownCommand.REMOTE, !command.local());
+        properties.put(KnownCommand.DESCRIPTION, new KnownCommand.Description(command));
         Function function = (session, arguments) -> ScriptSession.call(
                 session,
                 scope + ":" + command.name(),
@@ -215,7 +218,8 @@ public final class CommandGroups {
         } catch (InterruptedException e) {
             throw e;
         } catch (UsageException e) {
-            throw failure(e, e.getMessage() + "\nUsage: " + usage(scope, command), given);
+            throw failure(
+                    e, withHint(e.getMessage(), CommandHelp.of(scope, command).select(given)), given);
         } catch (ServiceMissingException e) {
             throw readiness.stream()
                     .flatMap(one -> one.whyMissing().stream())
@@ -232,8 +236,13 @@ public final class CommandGroups {
                 CommandFailure.exitOf(e), Words.asks(given, "--json") ? Json.error(message) : message, e);
     }
 
-    private static String usage(String scope, Command command) {
-        return (scope + ":" + command.name() + " " + command.usage()).strip() + " [--json]";
+    /// A command without a declaration has no more help than its usage line.
+    private static String withHint(String message, CommandHelp page) {
+        if (!page.command().declaration().isDeclared()) {
+            return message + "\nUsage: " + page.usage();
+        }
+        String stop = String.valueOf(message).matches("(?s).*[.?!]") ? "" : ".";
+        return "%s%s See `%s --help`.".formatted(message, stop, page.path());
     }
 
     private static Object run(
@@ -243,19 +252,12 @@ public final class CommandGroups {
         Process process = Process.Utils.current();
         PrintStream out = process == null ? session.getConsole() : process.out();
         if (Words.asks(given, "--help")) {
-            out.println(command.summary() + "\nUsage: " + usage(scope, command));
+            out.println(KnownCommand.of(new Loadable(scope, command, ""))
+                    .help(given.stream().map(String::valueOf).toList()));
             return null;
         }
-        Set<String> flags = new HashSet<>(command.flags());
-        flags.addAll(List.of("--json", OnDemand.YES));
         Arguments arguments = Arguments.parse(
-                given.toArray(),
-                command.least(),
-                command.most(),
-                flags,
-                command.valued(),
-                process == null ? session.getKeyboard() : process.in(),
-                session.currentDir());
+                command, given, process == null ? session.getKeyboard() : process.in(), session.currentDir());
         Object result = group.run(command.name(), arguments.givenWith(ScriptSession.access(session)), out);
         if (result != null && arguments.has("--json")) {
             Pieces.write(out, result);

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.node.command.LoadableCommands;
+import network.mycelium.node.command.Suggestions;
+import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.shell.provider.script.ScriptSession;
 import org.apache.felix.gogo.runtime.SyntaxError;
@@ -34,6 +37,7 @@ public final class Commands {
             "(&(" + CommandProcessor.COMMAND_SCOPE + "=*)(" + CommandProcessor.COMMAND_FUNCTION + "=*))";
 
     private static final String HELP_SCOPE = "shell:";
+    private static final int MAX_SUGGESTIONS = 4;
     private static final Logger LOG = System.getLogger(Commands.class.getName());
 
     /// @param arguments the words after its name
@@ -147,20 +151,29 @@ public final class Commands {
         }
         String first = words.getFirst().toLowerCase(Locale.ROOT);
         if (words.size() > 1 && !first.contains(":")) {
-            String name = first + ":" + words.get(1).toLowerCase(Locale.ROOT);
-            if (all.containsKey(name)) {
-                return Optional.of(new Called(all.get(name), rest(words, 2)));
+            Optional<KnownCommand> scoped = named(all, first + ":" + words.get(1));
+            if (scoped.isPresent()) {
+                return Optional.of(new Called(scoped.get(), rest(words, 2)));
             }
         }
-        KnownCommand one = all.get(first.contains(":") ? first : HELP_SCOPE + first);
-        if (one != null) {
-            return Optional.of(new Called(one, rest(words, 1)));
+        Optional<KnownCommand> one = named(all, first.contains(":") ? first : HELP_SCOPE + first);
+        if (one.isPresent()) {
+            return Optional.of(new Called(one.get(), rest(words, 1)));
         }
         return isScope(all, first)
                 ? ofScope(all, first, rest(words, 1))
                 : unscoped(all, first)
                         .filter(command -> !command.ours())
                         .map(command -> new Called(command, rest(words, 1)));
+    }
+
+    /// Finds `scope:name` or `scope:alias`, in any letter case. A name wins over an alias.
+    static Optional<KnownCommand> named(Map<String, KnownCommand> all, String name) {
+        return Optional.ofNullable(all.get(name.toLowerCase(Locale.ROOT)))
+                .or(() -> all.values().stream()
+                        .filter(command -> command.aliases().stream()
+                                .anyMatch(alias -> name.equalsIgnoreCase(command.scope() + ":" + alias)))
+                        .findFirst());
     }
 
     /// The command that Gogo would call by this name.
@@ -207,13 +220,43 @@ public final class Commands {
         Map<String, KnownCommand> all = all();
         return find(all, words).or(() -> findLoadable(words)).orElseThrow(() -> {
             String scope = name(words)[0];
-            return new UsageException(
-                    "There is no command %s; `%s` lists %s, and `node health` tells if some are missing."
-                            .formatted(
-                                    String.join(" ", words.subList(0, Math.min(2, words.size()))),
-                                    isScope(all, scope) ? "help " + scope : "help",
-                                    isScope(all, scope) ? "those of " + scope : "them"));
+            String suggestion = didYouMean(words);
+            return new UsageException("There is no command %s.%s See `%s`%s."
+                    .formatted(
+                            String.join(" ", words.subList(0, Math.min(2, words.size()))),
+                            suggestion,
+                            isScope(all, scope) ? "help " + scope : "help",
+                            suggestion.isEmpty() ? ", or `node health` if commands are missing" : ""));
         });
+    }
+
+    /// Suggests commands for a mistyped name or scope, or for a name without its scope. May be empty.
+    String didYouMean(List<String> words) {
+        String[] typed = name(words);
+        Map<String, KnownCommand> known = known("");
+        known.values().removeIf(command -> !command.ours());
+        List<String> scopes = Suggestions.closest(
+                typed[0],
+                known.values().stream().map(KnownCommand::scope).distinct().toList());
+        String name = scopes.isEmpty() ? typed[0] : typed[1];
+        List<KnownCommand> candidates = known.values().stream()
+                .filter(command -> scopes.isEmpty() || scopes.contains(command.scope()))
+                .toList();
+        List<String> names = Suggestions.closest(
+                name,
+                candidates.stream()
+                        .flatMap(command -> Stream.concat(Stream.of(command.shortName()), command.aliases().stream()))
+                        .toList());
+        List<String> meant = candidates.stream()
+                .filter(command -> names.contains(command.shortName())
+                        || command.aliases().stream().anyMatch(names::contains))
+                .map(command -> command.scope() + " " + command.shortName())
+                .limit(MAX_SUGGESTIONS)
+                .toList();
+        if (meant.isEmpty() && !scopes.contains(typed[0])) {
+            meant = scopes;
+        }
+        return meant.isEmpty() ? "" : TerminalText.line(" Did you mean `%s`?".formatted(String.join("` or `", meant)));
     }
 
     /// Whether it says that there is no such command.
@@ -250,11 +293,10 @@ public final class Commands {
 
     private static String message(FileSystemException e) {
         return switch (e) {
-            case NoSuchFileException _ ->
-                e.getFile() + ": there is no such file on the machine of the node. Check its path.";
-            case AccessDeniedException _ -> e.getFile() + ": the user that the node runs as may not use it.";
+            case NoSuchFileException _ -> e.getFile() + ": there is no such file on the node's host. Check the path.";
+            case AccessDeniedException _ -> e.getFile() + ": permission denied for the user that the node runs as.";
             case FileAlreadyExistsException _ ->
-                e.getFile() + " is there already. Name another file, or move that one.";
+                e.getFile() + " already exists. Choose another name, or move that file.";
             default -> e.toString();
         };
     }

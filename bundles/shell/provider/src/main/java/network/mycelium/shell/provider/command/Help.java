@@ -1,26 +1,27 @@
 package network.mycelium.shell.provider.command;
 
-import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
+import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.command.UsageException;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
-/// `help`: every command that Gogo knows, of whatever bundle, and those that a component would bring.
+/// `help`: lists every command that Gogo knows, and those that a component would provide.
 @Component(service = CommandGroup.class)
 public final class Help implements CommandGroup {
     /// Has `felix:help`, which describes a command by the annotations of its methods. Its package is not exported.
@@ -36,66 +37,88 @@ public final class Help implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "shell",
-                        List.of(Command.of(
-                                "help",
-                                "[SCOPE|COMMAND]",
-                                "List all commands or those of a scope, or describe one",
-                                0,
-                                1)))
-                .allow(Access.RESTRICTED, "help")
-                .answers("[command, access, from, loads, summary]", "help");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "help" -> help(a.word(0, ""));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                "shell",
+                Command.named("help", "List the commands by topic, or describe one")
+                        .argument("[SCOPE]", "List only this scope, or describe the command SCOPE:COMMAND")
+                        .argument("[COMMAND...]", "Describe this command of the scope, or a subcommand of it")
+                        .access(Access.RESTRICTED)
+                        .answers("[command, access, from, loads, summary, topic]")
+                        .example("network")
+                        .example("container deploy")
+                        .runs(a -> help(a.words())));
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
+        String scope = before.isEmpty() ? "" : before.getFirst();
         return new Commands(context)
-                .known("").values().stream().map(KnownCommand::scope).toList();
+                .known(scope).values().stream()
+                        .filter(known -> before.isEmpty() || before.equals(List.of(known.scope())))
+                        .map(known -> before.isEmpty() ? known.scope() : known.shortName())
+                        .toList();
     }
 
-    private Object help(String topic) throws ReflectiveOperationException {
-        String name = topic.toLowerCase(Locale.ROOT);
-        Map<String, KnownCommand> all = new Commands(context).known(name.split(":", 2)[0]);
+    private Object help(List<String> words) throws ReflectiveOperationException {
+        String first = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
+        var commands = new Commands(context);
+        Map<String, KnownCommand> all = commands.known(first.split(":", 2)[0]);
         List<KnownCommand> ofScope = all.values().stream()
-                .filter(command -> name.isEmpty() || command.scope().equals(name))
+                .filter(command -> first.isEmpty() || command.scope().equals(first))
                 .toList();
-        if (!ofScope.isEmpty()) {
-            return table(ofScope);
+        if (words.size() < 2 && !ofScope.isEmpty()) {
+            return new Shown(listing(ofScope), table(ofScope));
         }
-        KnownCommand command = Optional.ofNullable(all.get(name))
-                .or(() -> Commands.unscoped(all, name))
-                .orElseThrow(() -> new UsageException("There is no scope %s, nor such a command; the scopes are: %s."
-                        .formatted(
-                                topic,
-                                all.values().stream()
-                                        .map(KnownCommand::scope)
-                                        .distinct()
-                                        .collect(Collectors.joining(", ")))));
-        return new Shown(describe(command), table(List.of(command)));
+        int named = ofScope.isEmpty() ? 1 : 2;
+        Optional<KnownCommand> found = Commands.named(all, String.join(":", words.subList(0, named)))
+                .or(() -> ofScope.isEmpty() ? Commands.unscoped(all, first) : Optional.empty());
+        KnownCommand command = found.orElseThrow(() -> new UsageException("There is no scope or command %s.%s"
+                .formatted(String.join(" ", words.subList(0, named)), commands.didYouMean(words))));
+        return new Shown(describe(command, words.subList(named, words.size())), table(List.of(command)));
     }
 
     private static Table table(List<KnownCommand> commands) {
-        Table table = Table.of("command", "access", "from", "loads", "summary");
+        Table table = Table.of("command", "access", "from", "loads", "summary", "topic");
         commands.forEach(c -> table.row(
                 c.name(),
                 c.access().text(),
                 c.remote() && !c.usesKey() ? "anywhere" : "this node",
                 c.component(),
-                c.summary()));
+                c.summary(),
+                c.topic()));
         return table;
     }
 
-    private String describe(KnownCommand command) throws ReflectiveOperationException {
+    /// One block for each scope and topic, with the access level that each command requires.
+    private static String listing(List<KnownCommand> commands) {
+        Map<String, List<KnownCommand>> blocks = new TreeMap<>();
+        for (KnownCommand command : commands) {
+            String heading = command.scope()
+                    + (command.topic().isEmpty() ? "" : " / " + command.topic())
+                    + (command.isThere() ? "" : " (loads the component " + command.component() + ")");
+            blocks.computeIfAbsent(heading, key -> new ArrayList<>()).add(command);
+        }
+        int width = commands.stream().mapToInt(c -> c.name().length()).max().orElse(1);
+        List<String> lines = new ArrayList<>();
+        blocks.forEach((heading, block) -> {
+            lines.add(heading);
+            block.forEach(c -> lines.add("  %s%s  %-10s  %s"
+                    .formatted(
+                            c.name(),
+                            " ".repeat(width - c.name().length()),
+                            c.access().text(),
+                            c.summary())));
+            lines.add("");
+        });
+        lines.add("The second column is the required access. Run `SCOPE COMMAND --help` for arguments and options.");
+        // An index may come from anywhere.
+        return lines.stream()
+                .map(line -> TerminalText.line(line).stripTrailing())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String describe(KnownCommand command, List<String> arguments) throws ReflectiveOperationException {
         if (command.ours()) {
-            return "%s%nUsage: %s".formatted(command.summary(), (command.name() + " " + command.usage()).strip());
+            return command.help(arguments);
         }
         ServiceReference<?> felix = command.summary().isEmpty() ? context.getServiceReference(FELIX_HELP) : null;
         if (felix == null) {

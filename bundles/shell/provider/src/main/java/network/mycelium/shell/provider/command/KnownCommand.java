@@ -1,8 +1,13 @@
 package network.mycelium.shell.provider.command;
 
+import java.util.List;
+import java.util.Optional;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandHelp;
+import network.mycelium.node.command.Declaration;
 import network.mycelium.node.command.LoadableCommands.Loadable;
+import network.mycelium.node.command.TerminalText;
 import network.mycelium.shell.Shell.User;
 import org.osgi.framework.ServiceReference;
 
@@ -16,6 +21,8 @@ import org.osgi.framework.ServiceReference;
 /// @param remote whether it may be given from elsewhere; if it uses the key, by whoever may sign
 /// @param ours whether it is of this project: it reads its words itself
 /// @param component what has to be loaded for it; empty if it is there
+/// @param described the command as its group or an index describes it; empty for a plain Gogo service
+/// @param indexedHelp the help text from an index; may be empty
 public record KnownCommand(
         String name,
         String summary,
@@ -24,7 +31,9 @@ public record KnownCommand(
         boolean usesKey,
         boolean remote,
         boolean ours,
-        String component) {
+        String component,
+        Optional<Command> described,
+        String indexedHelp) {
     /// Properties of a command's service.
     public static final String SUMMARY = "mycelium.summary";
 
@@ -38,6 +47,17 @@ public record KnownCommand(
     /// Boolean.
     static final String REMOTE = "mycelium.remote";
 
+    /// A [Description].
+    static final String DESCRIPTION = "mycelium.description";
+
+    /// Carries a command in the properties of its service, and stays short where Felix lists them.
+    record Description(Command command) {
+        @Override
+        public String toString() {
+            return command.name();
+        }
+    }
+
     static KnownCommand of(String name, ServiceReference<?> service) {
         return new KnownCommand(
                 name,
@@ -47,6 +67,10 @@ public record KnownCommand(
                 Boolean.TRUE.equals(service.getProperty(USES_KEY)),
                 Boolean.TRUE.equals(service.getProperty(REMOTE)),
                 service.getProperty(REMOTE) != null,
+                "",
+                service.getProperty(DESCRIPTION) instanceof Description(Command command)
+                        ? Optional.of(command)
+                        : Optional.empty(),
                 "");
     }
 
@@ -60,7 +84,9 @@ public record KnownCommand(
                 command.usesKey(),
                 !command.local(),
                 true,
-                loadable.component());
+                loadable.component(),
+                Optional.of(command),
+                loadable.help());
     }
 
     public boolean isThere() {
@@ -75,6 +101,43 @@ public record KnownCommand(
         return name.substring(0, name.indexOf(':'));
     }
 
+    /// The name without the scope.
+    String shortName() {
+        return name.substring(name.indexOf(':') + 1);
+    }
+
+    private Declaration declaration() {
+        return described.map(Command::declaration).orElse(Declaration.NONE);
+    }
+
+    String topic() {
+        return declaration().topic();
+    }
+
+    List<String> aliases() {
+        return declaration().aliases();
+    }
+
+    /// The help page for a command line. Empty unless the command is loaded and has a declaration.
+    public Optional<CommandHelp> page(List<String> arguments) {
+        return described
+                .filter(command -> command.declaration().isDeclared())
+                .map(command -> CommandHelp.of(scope(), command).select(arguments));
+    }
+
+    /// Whether the value of an option names a file on this host.
+    public boolean takesFile(String option) {
+        return option.endsWith("-file")
+                || usage.contains(option + " FILE")
+                || page(List.of()).stream()
+                        .flatMap(page -> page.pages().stream())
+                        .flatMap(page -> page.options().stream())
+                        .filter(parameter -> parameter.names().contains(option))
+                        .anyMatch(parameter -> parameter.type().isPath()
+                                || parameter.placeholder().startsWith("FILE")
+                                || parameter.names().stream().anyMatch(alias -> alias.endsWith("-file")));
+    }
+
     private static Access access(Object level) {
         for (Access access : Access.values()) {
             if (access.name().equals(level)) {
@@ -84,10 +147,25 @@ public record KnownCommand(
         return Access.FULL;
     }
 
-    /// What `--help` tells of one that is not there; others answer themselves.
-    public String help() {
-        return "%s%nUsage: %s%nIt comes with the component %s, which is not loaded; --yes loads it."
-                .formatted(summary, (name + " " + usage).strip(), component);
+    /// The text of `--help`.
+    ///
+    /// @param arguments may name a subcommand
+    public String help(List<String> arguments) {
+        String text = page(arguments)
+                .map(CommandHelp::text)
+                .orElseGet(() -> indexedHelp.isEmpty()
+                        ? "%s\n\nUsage: %s %s %s".formatted(summary, scope(), shortName(), usage)
+                        : indexedHelp);
+        String where = usesKey ? ", and the right to sign with the node's key" : "";
+        return TerminalText.block("%s\n\nRequires %s access%s. Add --json for JSON output.%s"
+                .formatted(
+                        text.strip(),
+                        access.text(),
+                        remote ? where : " in the node's own shell",
+                        isThere()
+                                ? ""
+                                : "\nIt comes with the component %s, which is not loaded; --yes loads it."
+                                        .formatted(component)));
     }
 
     /// Where two bundles have a command of one name, the stricter counts.
@@ -100,26 +178,29 @@ public record KnownCommand(
                 usesKey || other.usesKey,
                 remote && other.remote,
                 ours && other.ours,
-                component);
+                component,
+                described,
+                indexedHelp);
     }
 
     /// @throws IllegalArgumentException if the user may not give it, saying what it takes
     public void check(User user) {
         if (user.access().compareTo(access) < 0) {
-            throw new IllegalArgumentException("%s has %s access; %s takes %s. `help` tells what each command takes."
-                    .formatted(user.name(), user.access().text(), name, access.text()));
+            throw new IllegalArgumentException(
+                    "%s has %s access; %s requires %s. `help` lists the access that each command requires."
+                            .formatted(user.name(), user.access().text(), name, access.text()));
         }
         if (user.local()) {
             return;
         }
         if (usesKey && !user.signs()) {
             throw new IllegalArgumentException(
-                    "%s uses the key of this node: it is given in the node's own shell only, by its operator, not by %s."
+                    "%s uses the key of this node: it can be run in the node's own shell only, not by %s."
                             .formatted(name, user.name()));
         }
         if (!remote) {
             throw new IllegalArgumentException(
-                    "%s is given in the node's own shell only, not by %s.".formatted(name, user.name()));
+                    "%s can be run in the node's own shell only, not by %s.".formatted(name, user.name()));
         }
     }
 }

@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.mycelium.node.command.CommandHelp;
+import network.mycelium.node.command.Declaration;
+import network.mycelium.node.command.Parameter;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.shell.Shell.User;
 import network.mycelium.shell.provider.command.CommandGroups;
@@ -82,6 +86,11 @@ public final class CommandCompleter implements Completer {
     }
 
     private void word(Commands.Called called, List<Candidate> candidates) {
+        Optional<CommandHelp> page = called.command().page(called.arguments());
+        if (page.isPresent()) {
+            addAll(declared(called, page.get()), candidates);
+            return;
+        }
         String command = called.command().name();
         Usage usage = Usage.parse(called.command().usage());
         List<String> before = new ArrayList<>();
@@ -106,6 +115,49 @@ public final class CommandCompleter implements Completer {
                 .filter(name -> !called.arguments().contains(name))
                 .forEach(name -> add(name, candidates));
         addAll(List.of("--json", "--help"), candidates);
+    }
+
+    private List<String> declared(Commands.Called called, CommandHelp page) {
+        List<String> before = new ArrayList<>();
+        Optional<Parameter> pending = Optional.empty();
+        for (String word : called.arguments()) {
+            if (pending.isEmpty() && !word.startsWith("-")) {
+                before.add(word);
+            }
+            pending = pending.isPresent()
+                    ? Optional.empty()
+                    : page.options().stream()
+                            .filter(option -> !option.isFlag() && option.names().contains(word))
+                            .findFirst();
+        }
+        if (pending.isPresent()) {
+            return values(called, pending.get(), before);
+        }
+        List<String> next = new ArrayList<>(List.of("--json", "--help"));
+        Declaration declaration = page.command().declaration();
+        // The path has the scope, the name and each subcommand.
+        int position = before.size() - (page.path().split(" ", -1).length - 2);
+        if (position == 0) {
+            declaration.subcommands().forEach(subcommand -> next.add(subcommand.name()));
+        }
+        List<Parameter> arguments = declaration.arguments();
+        for (int i = 0; i < arguments.size(); i++) {
+            if (i == position || i < position && arguments.get(i).repeated()) {
+                next.addAll(values(called, arguments.get(i), before));
+            }
+        }
+        page.options().stream()
+                .filter(option -> option.repeated() || option.names().stream().noneMatch(called.arguments()::contains))
+                .forEach(option -> next.add(option.name()));
+        return next;
+    }
+
+    private List<String> values(Commands.Called called, Parameter parameter, List<String> before) {
+        List<String> values = new ArrayList<>(parameter.type().keywords());
+        parameter
+                .names()
+                .forEach(kind -> values.addAll(groups.names(called.command().name(), kind, before)));
+        return values.stream().distinct().toList();
     }
 
     private static void addAll(Collection<String> words, List<Candidate> candidates) {

@@ -1,6 +1,5 @@
 package network.mycelium.shell.provider.terminal;
 
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -44,20 +43,17 @@ public final class NextWords implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "shell",
-                        List.of(Command.of(
-                                "words",
-                                "[-- WORD...]",
-                                "What may stand next on a command line, whose last word is being typed",
-                                0,
-                                1000)))
-                .allow(Access.READ_ONLY, "words")
-                .localOnly("words")
-                .answers("texts", "words");
+                "shell",
+                Command.named("words", "List the completions of a command line")
+                        .argument("[-- WORD...]", "The command line so far. The last word is the one to complete")
+                        .access(Access.READ_ONLY)
+                        .localOnly()
+                        .answers("texts")
+                        .example("-- component lo")
+                        .runs(this::complete));
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) {
+    private Object complete(Arguments arguments) {
         List<String> typed = new ArrayList<>(arguments.words());
         if (typed.isEmpty()) {
             typed.add("");

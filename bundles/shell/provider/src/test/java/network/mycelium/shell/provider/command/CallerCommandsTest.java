@@ -79,7 +79,7 @@ class CallerCommandsTest {
         assertThat(answer.exit()).isEqualTo(1);
         assertThat(answer.error())
                 .isEqualTo(
-                        "{\"error\":\"dashboard has standard access; test:harm takes full. `help` tells what each command takes.\"}");
+                        "{\"error\":\"dashboard has standard access; test:harm requires full. `help` lists the access that each command requires.\"}");
         assertThat(done.getCount()).isOne();
     }
 

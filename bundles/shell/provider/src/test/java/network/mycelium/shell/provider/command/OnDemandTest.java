@@ -135,10 +135,10 @@ class OnDemandTest {
     void access_holds_for_the_command_and_for_loading() {
         assertThat(shell.run(member(Access.RESTRICTED), "weather", "today", "Oslo", "--yes")
                         .err())
-                .contains("weather:today takes read-only");
+                .contains("weather:today requires read-only");
         assertThat(shell.run(member(Access.READ_ONLY), "weather", "today", "Oslo", "--yes")
                         .err())
-                .contains("component weather, which is not loaded", "component:load takes standard");
+                .contains("component weather, which is not loaded", "component:load requires standard");
         assertThat(shell.run(member(Access.FULL), "weather", "set", "Oslo", "--yes")
                         .err())
                 .contains("own shell only");
@@ -164,13 +164,14 @@ class OnDemandTest {
     void help_shows_them_with_what_they_load() {
         assertThat(shell.run(OPERATOR, "help", "weather").out().lines().map(line -> line.replaceAll(" +", " ")))
                 .contains(
-                        "weather:today read-only anywhere weather The weather",
-                        "weather:set full this node weather Say where we are");
+                        "weather (loads the component weather)",
+                        " weather:today read-only The weather",
+                        " weather:set full Say where we are");
         assertThat(shell.run(OPERATOR, "weather").out()).contains("weather:today");
         assertThat(shell.run(OPERATOR, "help").out()).contains("weather:today", "component:load");
         TestShell.Answer one = shell.run(OPERATOR, "weather", "today", "--help");
         assertThat(one.exit()).isZero();
-        assertThat(one.out()).contains("The weather", "Usage: weather:today CITY", "component weather");
+        assertThat(one.out()).contains("The weather", "Usage: weather today CITY", "component weather");
         assertThat(loaded).isEmpty();
     }
 

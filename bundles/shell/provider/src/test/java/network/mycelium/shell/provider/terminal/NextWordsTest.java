@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.ValueType;
 import network.mycelium.shell.provider.TestGroup;
 import network.mycelium.shell.provider.TestShell;
 import network.mycelium.shell.provider.command.Commands;
@@ -51,6 +53,25 @@ class NextWordsTest {
         assertThat(next("component", "load", "greeter", "--f")).containsExactly("--force");
         assertThat(next("nothing", "")).isEmpty();
         assertThat(shell.run(TestShell.OPERATOR, "words", "--json").out()).contains("\"component\"", "\"words\"");
+    }
+
+    @Test
+    void a_declaration_completes_subcommands_keywords_and_options() {
+        shell.add(() -> CommandList.of(
+                "ipfs",
+                Command.named("pin", "Manage pins")
+                        .subcommand(Command.named("add", "Add a pin")
+                                .argument("MODE", ValueType.keyword("direct", "recursive"), "The mode")
+                                .option("--class CLASS", ValueType.keyword("hot", "cold"), "The class")
+                                .runs(a -> ""))
+                        .subcommand(Command.named("ls", "List pins").runs(a -> ""))
+                        .build()));
+
+        assertThat(next("ipfs", "pin", "")).containsExactly("--help", "--json", "add", "ls");
+        assertThat(next("ipfs", "pin", "add", "--class", "")).containsExactly("cold", "hot");
+        assertThat(next("ipfs", "pin", "add", "--class", "hot", ""))
+                .containsExactly("--help", "--json", "direct", "recursive");
+        assertThat(next("ipfs", "pin", "ls", "--c")).isEmpty();
     }
 
     @Test
