@@ -20,6 +20,7 @@ final class Rules {
             new MissingTests(),
             new MissingClasses(),
             new DeadLinks(),
+            new RetiredWords(List.of(Prose.MARKDOWN)),
             new LineRule(
                     "white-space",
                     file -> !file.is("bnd"),
