@@ -218,10 +218,10 @@ class ContainersIT {
             Future<NodeProcess.Answer> update = operator.submit(() -> network.container("deploy", bad[0], bad[1]));
             await().atMost(SOON).until(() -> signed() > before);
             assertThat(network.container("scale", "site", "2").err())
-                    .contains("site is being changed")
-                    .contains("`network rollback containers/site` ends it");
+                    .contains("site has a rollout in progress")
+                    .contains("cancel it with `network rollback containers/site`");
             fate("die");
-            assertThat(update.get().err()).contains("site goes on as it was before, for the change failed");
+            assertThat(update.get().err()).contains("site was rolled back, because the update failed");
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(network.ask(0, server, "/")).isEqualTo("first"));
             network.deploy(site("third", serve, "blue-green"));

@@ -1,7 +1,10 @@
 package network.mycelium.containers.provider.command;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.io.PrintStream;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
@@ -26,6 +29,7 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Durations;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.node.login.CallerStreams;
@@ -34,10 +38,11 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// `container:` what runs here, and what it says.
+/// `container:` commands on running containers.
 @Component(service = CommandGroup.class)
 public final class ContainerCommands implements CommandGroup {
-    private static final String FOLLOW = "--follow";
+    private static final String REPLICA = "DEPLOYMENT[/REPLICA]";
+    private static final String REPLICA_HELP = "A deployment, optionally with a replica's name, number or node";
 
     private final Engine engine;
     private final Deployments deployments;
@@ -60,74 +65,76 @@ public final class ContainerCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "container",
-                        List.of(
-                                Command.of("list", "", "Containers of this node", 0, 0),
-                                Command.of("inspect", "CONTAINER", "What a container of this node is made of", 1, 1),
-                                Command.of("stats", "[CONTAINER]", "What containers of this node use", 0, 1),
-                                Command.of("restart", "DEPLOYMENT", "Start a container of this node anew", 1, 1),
-                                Command.of(
-                                        "stop",
-                                        "DEPLOYMENT",
-                                        "Stop a container of this node until it is restarted",
-                                        1,
-                                        1),
-                                Command.of(
-                                        "copy",
-                                        "CONTAINER:PATH FILE | FILE CONTAINER:PATH",
-                                        "Copy files between a container and this node's machine",
-                                        2,
-                                        2),
-                                Command.of(
-                                                "logs",
-                                                "DEPLOYMENT[/REPLICA] [-f] [--follow] [--tail LINES] [--since TIME]",
-                                                "What the containers of a deployment write, wherever they run",
-                                                1,
-                                                2)
-                                        .with(List.of(FOLLOW), List.of("--tail", "--since")),
-                                Command.of(
-                                        "exec",
-                                        "DEPLOYMENT[/REPLICA] [--] COMMAND...",
-                                        "Run a program in a container, wherever that runs",
-                                        2,
-                                        1_000),
-                                Command.of(
-                                        "attach",
-                                        "DEPLOYMENT[/REPLICA]",
-                                        "See what a container writes from now on, and type to its program;"
-                                                + " Ctrl-C leaves it as it is",
-                                        1,
-                                        1)))
-                .allow(Access.READ_ONLY, "list", "stats")
-                .usesKey("logs", "exec", "attach")
-                .localOnly("copy")
-                .answers("[deployment:text?, container:text?, state:text?, health, restarts:integer, problem]", "list")
-                .answers(
-                        "[container, memory:integer, memory limit:integer, processor seconds:number, "
-                                + "processes:integer, out of memory:integer]",
-                        "stats");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "list" -> list();
-            case "inspect" -> inspect(container(a.word(0)));
-            case "stats" -> stats(a.words().isEmpty() ? all() : List.of(container(a.word(0))));
-            case "restart" -> restart(a.word(0), false);
-            case "stop" -> restart(a.word(0), true);
-            case "copy" -> copy(a);
-            case "logs" -> logs(a, out);
-            case "exec" -> exec(a, out);
-            case "attach" -> attach(a, out);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                        Command.named("list", "List the containers on this node")
+                                .alias("ls", "ps")
+                                .access(Access.READ_ONLY)
+                                .answers(
+                                        "[deployment:text?, container:text?, state:text?, health, restarts:integer, problem]")
+                                .runs(_ -> list()),
+                        Command.named("inspect", "Show the configuration and state of a container on this node")
+                                .argument("CONTAINER", "A container or deployment on this node")
+                                .example("web")
+                                .runs(a -> inspect(container(a.text("CONTAINER")))),
+                        Command.named("stats", "Show the resource usage of containers on this node")
+                                .argument("[CONTAINER]", "Show only this container")
+                                .access(Access.READ_ONLY)
+                                .answers("[container, memory:integer, memory limit:integer, processor seconds:number, "
+                                        + "processes:integer, out of memory:integer]")
+                                .example("web")
+                                .runs(a -> stats(a.has("CONTAINER") ? List.of(container(a.text("CONTAINER"))) : all())),
+                        Command.named("restart", "Restart a deployment's container on this node")
+                                .argument("DEPLOYMENT", "The deployment whose container to restart")
+                                .example("web")
+                                .runs(a -> restart(a.text("DEPLOYMENT"), false)),
+                        Command.named("stop", "Stop a deployment's container on this node until it is restarted")
+                                .argument("DEPLOYMENT", "The deployment whose container to stop")
+                                .example("web")
+                                .runs(a -> restart(a.text("DEPLOYMENT"), true)),
+                        Command.named("copy", "Copy files between a container on this node and the host")
+                                .alias("cp")
+                                .argument("FROM-FILE", "The source: CONTAINER:PATH, or a path on the host")
+                                .argument("TO-FILE", "The destination: a path on the host, or CONTAINER:PATH")
+                                .localOnly()
+                                .example("web:/etc/nginx/nginx.conf nginx.conf")
+                                .example("index.html web:/srv/index.html")
+                                .runs(this::copy),
+                        Command.named("logs", "Show the logs of a deployment from all nodes")
+                                .argument(REPLICA, REPLICA_HELP)
+                                .option("--follow|-f", "Keep printing new lines, also of replicas that start later")
+                                .option(
+                                        "--tail LINES",
+                                        integer(-1).or("all"),
+                                        "Number of last lines. Default: all, or 10 with --follow")
+                                .option(
+                                        "--since TIME",
+                                        parsedBy(ContainerCommands::time),
+                                        "Show only newer lines: a duration such as 10m, or an RFC 3339 time")
+                                .usesKey()
+                                .example("web -f")
+                                .example("web/2 --since 1h30m")
+                                .runs(this::logs),
+                        Command.named("exec", "Run a command in a container on any node")
+                                .details("A terminal is allocated if the caller has one.")
+                                .argument(REPLICA, REPLICA_HELP)
+                                .argument("[--] COMMAND...", "The program and its arguments")
+                                .usesKey()
+                                .example("web sh")
+                                .example("web/2 -- ls --all /etc")
+                                .runs(this::exec),
+                        Command.named("attach", "Attach to the input and output of a container on any node")
+                                .details("Ctrl-C detaches and leaves the container running.")
+                                .argument(REPLICA, REPLICA_HELP)
+                                .usesKey()
+                                .example("web")
+                                .runs(this::attach))
+                .topic("Containers");
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return switch (kind) {
             case "CONTAINER" -> all().stream().map(Container::id).toList();
-            case "DEPLOYMENT", "DEPLOYMENT[/REPLICA]" ->
+            case "DEPLOYMENT", REPLICA ->
                 List.of("logs", "exec", "attach").contains(command)
                         ? places.deployments()
                         : deployments.instances().keySet();
@@ -146,7 +153,7 @@ public final class ContainerCommands implements CommandGroup {
                 .find(name)
                 .or(() -> all().stream().filter(each -> each.id().equals(name)).findFirst())
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no container %s on this node; `container list` shows those that there are, `container services %s` where others run."
+                        "There is no container %s on this node. See `container list` and `container services %s`."
                                 .formatted(name, name)));
     }
 
@@ -180,7 +187,7 @@ public final class ContainerCommands implements CommandGroup {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    /// Never its environment: there may be secrets in it.
+    /// Omits the environment, which may contain secrets.
     private static Table inspect(Container container) {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("container", container.id());
@@ -220,74 +227,70 @@ public final class ContainerCommands implements CommandGroup {
     private String restart(String instance, boolean stop) {
         if (!deployments.restart(instance, stop)) {
             throw new IllegalArgumentException(
-                    "%s does not run on this node; `container services %s` tells where it does."
-                            .formatted(instance, instance));
+                    "%s does not run on this node. See `container services %s`.".formatted(instance, instance));
         }
         return stop
-                ? "%s stops here until `container restart %s`; to end it everywhere, `container scale %s 0`."
+                ? "Stopping %s on this node until `container restart %s`. `container scale %s 0` stops all replicas."
                         .formatted(instance, instance, instance)
-                : "%s starts anew.".formatted(instance);
+                : "Restarting %s.".formatted(instance);
     }
 
     private String copy(Arguments a) throws RuntimeFault {
-        String from = a.word(0);
-        String to = a.word(1);
+        String from = a.text("FROM-FILE");
+        String to = a.text("TO-FILE");
         String[] source = from.split(":", 2);
         String[] target = to.split(":", 2);
         if (source.length == target.length) {
-            throw new UsageException("One of the two is CONTAINER:PATH, the other a file of this machine.");
+            throw new UsageException("Exactly one of the two arguments must be CONTAINER:PATH.");
         }
         if (source.length == 2) {
             container(source[0]).copyOut(source[1], a.path(to));
         } else {
             container(target[0]).copyIn(a.path(from), target[1]);
         }
-        return "%s is copied to %s.".formatted(from, to);
+        return "Copied %s to %s.".formatted(from, to);
     }
 
     private Object logs(Arguments a, PrintStream out) throws Exception {
-        List<String> names =
-                a.words().stream().filter(word -> !word.equals("-f")).toList();
-        if (names.size() != 1) {
-            throw new UsageException("Say the logs of which deployment; -f follows them.");
-        }
-        boolean follow = a.has(FOLLOW) || a.words().contains("-f");
-        int tail = a.number("--tail", follow ? 10 : -1);
-        Optional<Instant> since = a.has("--since") ? Optional.of(time(a.option("--since", ""))) : Optional.empty();
-        List<Places.Place> where = places.of(names.getFirst());
+        String name = a.text("DEPLOYMENT");
+        boolean follow = a.has("--follow");
+        int tail = a.is("--tail", "all") ? -1 : a.number("--tail", follow ? 10 : -1);
+        Optional<Instant> since = a.has("--since") ? Optional.of(a.get("--since", Instant.class)) : Optional.empty();
+        List<Places.Place> where = places.of(name);
         Function<Places.Place, Request> request = place -> Request.logs(place.container(), tail, since, follow);
         if (follow) {
-            new LogFollower(reach, out).follow(() -> places.now(names.getFirst()), request);
+            new LogFollower(reach, out).follow(() -> places.now(name), request);
         } else {
             new LogReader(reach, out).read(where, request, where.size() > 1);
         }
         return null;
     }
 
-    /// `2026-01-31T12:00:00Z`, or how long ago, as `10m`.
+    /// A bare number is refused, because Docker reads it as a Unix time and other commands as seconds.
     private static Instant time(String text) {
         try {
-            return text.matches("\\d{1,9}[smh]")
-                    ? Instant.now().minus(Duration.parse("PT" + text.toUpperCase(Locale.ROOT)))
+            return text.matches("(?i)[^:]*[smhdw]")
+                    ? Instant.now().minus(Durations.parse(text, SECONDS))
                     : Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw new UsageException("--since takes 10m, 2h or 2026-01-31T12:00:00Z, not " + text + ".", e);
+            throw new IllegalArgumentException(
+                    "expected 10m, 2h or 2026-01-31T12:00:00Z, not \"%s\".".formatted(text), e);
         }
     }
 
     private Object attach(Arguments a, PrintStream out) throws Exception {
-        Places.Place place = places.of(a.word(0)).getFirst();
+        Places.Place place = places.of(a.text("DEPLOYMENT")).getFirst();
         reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), out, out, new Window()));
         return null;
     }
 
     private Object exec(Arguments a, PrintStream out) throws Exception {
-        // As others want it said; here the caller's terminal is taken if there is one.
+        // Docker's -it is skipped here. As declared flags, -i and -t would be taken out of the program's arguments.
         int first = a.word(0).matches("-[it]+") ? 1 : 0;
         Places.Place place = places.of(a.word(first)).getFirst();
         List<String> command = a.words().subList(first + 1, a.words().size());
         if (command.isEmpty()) {
-            throw new UsageException("Say which program, as sh.");
+            throw new UsageException("Missing argument COMMAND.");
         }
         var window = new Window();
         var streams = new Streams(a.input(), out, out, window);
@@ -299,9 +302,9 @@ public final class ContainerCommands implements CommandGroup {
         int exit = reach.run(place.node(), Request.exec(place.container(), command, screen), streams);
         out.flush();
         if (exit != 0) {
-            // Who sits at a terminal has just left it, as he wanted.
+            // A user who leaves an interactive shell needs no message.
             throw new CommandException(
-                    exit, screen.isPresent() ? "" : "%s ended with exit code %d.".formatted(command.getFirst(), exit));
+                    exit, screen.isPresent() ? "" : "%s exited with code %d.".formatted(command.getFirst(), exit));
         }
         return null;
     }

@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.command;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.duration;
+
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
@@ -29,15 +32,13 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// `container:` what should run in the network, and where it is reached.
+/// `container:` commands that create, scale, list and remove deployments.
 @Component(service = CommandGroup.class)
 public final class DeployCommands implements CommandGroup {
-    private static final int WAIT_SECONDS = 300;
 
     private final Engine engine;
     private final Director director;
@@ -72,62 +73,63 @@ public final class DeployCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "container",
-                        List.of(
-                                Command.of(
-                                                "deploy",
-                                                DeploymentWords.USAGE,
-                                                "Run an image on nodes that the network chooses, at one address",
-                                                0,
-                                                1)
-                                        .with(DeploymentWords.FLAGS, DeploymentWords.VALUED),
-                                Command.of("undeploy", "DEPLOYMENT", "End a deployment on all nodes", 1, 1),
-                                Command.of(
-                                                "scale",
-                                                "DEPLOYMENT N|all [--force]",
-                                                "Say how many replicas there should be",
-                                                2,
-                                                2)
-                                        .flags("--force"),
-                                Command.of(
-                                        "services",
-                                        "[DEPLOYMENT]",
-                                        "Services with their addresses; of one, its replicas",
-                                        0,
-                                        1)))
-                .allow(Access.READ_ONLY, "services")
-                .usesKey("deploy", "undeploy", "scale")
-                .answers(
-                        "[service, address, ports:texts, replicas, image, revision:integer, nodes:texts, problem] | "
-                                + "[replica, node, address:text?, serving, revision:integer, problem]",
-                        "services");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "deploy" -> deploy(a, out);
-            case "undeploy" -> undeploy(a.word(0));
-            case "scale" -> scale(a);
-            case "services" -> a.words().isEmpty() ? tables.all() : tables.replicas(a.word(0));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                        DeploymentWords.declare(
+                                        Command.named("deploy", "Create or update a deployment of containers or a VM"))
+                                .details("""
+                        The network schedules the replicas, at most one on each node, behind one service address.
+                        An update changes the options that you give and keeps all others.""")
+                                .option("--dry-run", "Show which nodes would be chosen and why, and change nothing")
+                                .option(
+                                        "--wait|--timeout DURATION",
+                                        duration(SECONDS).or("-1").orElse("5m"),
+                                        "How long to wait until all replicas are ready; 0 does not wait")
+                                .option("--force", "Deploy even if no node can run it now")
+                                .usesKey()
+                                .example("web --image nginx:1.27 --replicas 3 --port 80 --memory 512M --cpus 0.5")
+                                .example("db --vm alpine-vm --disk 20G --ssh-key id_ed25519.pub")
+                                .example("--file app.json")
+                                .runs(this::deploy),
+                        Command.named("undeploy", "Remove a deployment from all nodes")
+                                .details("Its volumes and disks are retained.")
+                                .argument("DEPLOYMENT", "The deployment to remove")
+                                .usesKey()
+                                .example("web")
+                                .runs(a -> undeploy(a.text("DEPLOYMENT"))),
+                        Command.named("scale", "Set the number of replicas of a deployment")
+                                .argument("DEPLOYMENT", "The deployment to scale")
+                                .argument(
+                                        "N",
+                                        DeploymentWords.REPLICAS,
+                                        "Number of replicas, or all for one on each eligible node")
+                                .option("--force", "Scale even if no node can run it now")
+                                .usesKey()
+                                .example("web 3")
+                                .runs(this::scale),
+                        Command.named("services", "List deployments with their addresses and status")
+                                .argument("[DEPLOYMENT]", "List the replicas of this deployment instead")
+                                .access(Access.READ_ONLY)
+                                .answers(
+                                        "[service, address, ports:texts, replicas, image, revision:integer, nodes:texts, problem] | "
+                                                + "[replica, node, address:text?, serving, revision:integer, problem]")
+                                .example("web")
+                                .runs(a -> a.has("DEPLOYMENT") ? tables.replicas(a.text("DEPLOYMENT")) : tables.all()))
+                .topic("Deployments");
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
-        return switch (kind) {
-            case "DEPLOYMENT", "NAME" -> directing.all().keySet();
-            case "--class" ->
-                List.of("critical-infrastructure", "distributed-service", "user-application", "client-service");
-            default -> List.of();
-        };
+        return kind.equals("DEPLOYMENT") || kind.equals("NAME")
+                ? directing.all().keySet()
+                : List.of();
     }
 
     private Object deploy(Arguments a, PrintStream out) throws Exception {
         Map<String, Object> fields = DeploymentWords.fields(a);
         boolean whole = a.has("--file");
-        Optional<DiskOrder> order =
-                a.has(DeploymentWords.NEW_DISK) ? MachineChanges.order(Optional.empty()) : Optional.empty();
+        int seconds = a.is("--wait", "-1")
+                ? 0
+                : Math.clamp(Math.ceilDiv(a.duration("--wait").toMillis(), 1000), 0, Integer.MAX_VALUE);
+        Optional<DiskOrder> order = a.has("--new-disk") ? MachineChanges.order(Optional.empty()) : Optional.empty();
         var warnings = new DeployWarnings(a, out);
         var pinning = new Pinning(engine, directing, !a.has("--dry-run"), warnings::add);
         if (a.has("--dry-run")) {
@@ -152,7 +154,7 @@ public final class DeployCommands implements CommandGroup {
             change.get().notes().forEach(out::println);
         }
         Deployment deployment = Directing.document(signed).deployment();
-        int seconds = a.number("--wait", WAIT_SECONDS);
+
         if (seconds > 0 && deployment.replicas() != 0) {
             new Wait(director, services::of, a.has("--json") ? null : out, System::nanoTime)
                     .until(deployment, signed, seconds);
@@ -161,13 +163,12 @@ public final class DeployCommands implements CommandGroup {
         return warnings.addTo(reached(deployment));
     }
 
-    /// What is deployed now with these changes, or what a file says.
+    /// The current deployment with these fields changed, or the content of a file.
     private Document wanted(Map<String, Object> fields, boolean whole, Pinning pinning) throws ImageFault {
         Document document = directing.changed(fields, whole);
         if (!document.unknown().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "A deployment has no such fields: %s. docs/containers.md tells of those that it has."
-                            .formatted(String.join(", ", document.unknown())));
+            throw new IllegalArgumentException("Unknown deployment fields: %s. See docs/containers.md."
+                    .formatted(String.join(", ", document.unknown())));
         }
         return pinning.pinned(document, fields.containsKey("image"));
     }
@@ -187,7 +188,7 @@ public final class DeployCommands implements CommandGroup {
         String name = "%s.svc.%s".formatted(deployment.key(), engine.domain());
         return new Shown(
                 places.isEmpty()
-                        ? "%s runs; it publishes no port.".formatted(deployment.instance())
+                        ? "%s is deployed. It publishes no port.".formatted(deployment.instance())
                         : "%s is reached at %s, from containers also as %s."
                                 .formatted(deployment.instance(), String.join(", ", places), name),
                 Map.of(
@@ -211,32 +212,29 @@ public final class DeployCommands implements CommandGroup {
         machines.release(Optional.of(Directing.document(directive).deployment()));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
-                : "%s ends on all nodes.%s"
+                : "Removing %s from all nodes.%s"
                         .formatted(instance, kept(Directing.document(directive).deployment()));
     }
 
     private static String kept(Deployment deployment) {
         if (deployment.machine().isPresent()) {
-            return " Its disks stay; see `vm disks`.";
+            return " Its disks are retained; see `vm disks`.";
         }
-        return deployment.hasLocalVolume() ? " Its volumes stay; see `volume list`." : "";
+        return deployment.hasLocalVolume() ? " Its volumes are retained; see `volume list`." : "";
     }
 
     private Object scale(Arguments a) throws Exception {
-        Object replicas = a.word(1).equals("all") ? "all" : (Object) a.word(1, DeployCommands::number);
-        Directive directive = director.change(
-                Directing.key(a.word(0)), now -> directing.scaled(a.word(0), replicas), a.has("--force"));
+        String instance = a.text("DEPLOYMENT");
+        Object replicas = a.get("N", Object.class);
+        Directive directive =
+                director.change(Directing.key(instance), now -> directing.scaled(instance, replicas), a.has("--force"));
         return statements.waits("directive", directive.key())
                 ? statements.told("directive", directive.key())
-                : "%s gets %s."
+                : "Scaling %s to %s."
                         .formatted(
-                                a.word(0), replicas.equals("all") ? "a replica on each node" : a.word(1) + " replicas");
-    }
-
-    private static Long number(String text) {
-        if (!text.matches("\\d{1,4}")) {
-            throw new UsageException("There can be 0 to 1000 replicas, or all; not " + text + ".");
-        }
-        return Long.valueOf(text);
+                                instance,
+                                a.is("N", "all")
+                                        ? "one replica on each node"
+                                        : replicas + (replicas.equals(1L) ? " replica" : " replicas"));
     }
 }

@@ -1,73 +1,97 @@
 package network.mycelium.containers.provider.command;
 
+import static network.mycelium.node.command.ValueType.KEY_VALUE;
+import static network.mycelium.node.command.ValueType.KEY_VALUES;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.SIZE_GIB;
+import static network.mycelium.node.command.ValueType.SIZE_MIB;
+import static network.mycelium.node.command.ValueType.TEXT;
+import static network.mycelium.node.command.ValueType.decimal;
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.keyword;
+
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.ServiceClass;
+import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 import network.mycelium.node.text.TextFile;
 
-/// The words after `deploy` as fields of a document.
+/// The options of `deploy`, and the fields of a deployment document that they set.
 final class DeploymentWords {
-    static final String USAGE = "[NAME] --image IMAGE|--vm IMAGE [--replicas N|all] [--port PORT[:TARGET][/udp] ...]"
-            + " [--set VARIABLE=VALUE ...] [--volume SOURCE:TARGET[:ro] ...] [--config NAME ...] [--secret NAME ...]"
-            + " [--memory MIB] [--processors N] [--class CLASS] [--roles R,...] [--labels K=V,...] [--spread LABEL]"
-            + " [--disk GIB] [--new-disk] [--ssh-key FILE ...] [--user-data FILE] [--ram-backup]"
-            + " [--update rolling|blue-green] [--once] [--namespace NAMESPACE] [--command WORD ...] [--dry-run]"
-            + " [--wait SECONDS] [--force] | --file FILE [--dry-run] [--wait SECONDS] [--force]";
-    static final String NEW_DISK = "--new-disk";
-    private static final String VM = "--vm";
-    private static final String RAM_BACKUP = "--ram-backup";
-    static final List<String> FLAGS = List.of("--once", "--force", "--dry-run", RAM_BACKUP, NEW_DISK);
-    static final List<String> VALUED = List.of(
-            "--image",
-            VM,
-            "--disk",
-            "--ssh-key",
-            "--user-data",
-            "--file",
-            "--replicas",
-            "--port",
-            "--set",
-            "--volume",
-            "--config",
-            "--secret",
-            "--memory",
-            "--processors",
-            "--class",
-            "--roles",
-            "--labels",
-            "--spread",
-            "--update",
-            "--namespace",
-            "--command",
-            "--wait");
+    static final ValueType REPLICAS = integer(0, 1000).or("all");
 
     private DeploymentWords() {}
 
-    /// What a file or an image is to be called, as [Deployment#instance] has it; the file's own name counts.
+    /// Help shows the defaults of a new deployment. They are not sent, so an update keeps what is not given.
+    static CommandBuilder declare(CommandBuilder deploy) {
+        return deploy.argument("[NAME]", "NAME or NAME.NAMESPACE. Default: the last part of the image's name")
+                .option("--image IMAGE", "Container image to run, such as nginx:1.27")
+                .option("--vm IMAGE", "Disk image to boot as a VM")
+                .option("--file FILE", PATH, "JSON file with the whole deployment, in place of NAME and its options")
+                .option(
+                        "--namespace NAMESPACE",
+                        TEXT.orElse(Deployment.DEFAULT_NAMESPACE),
+                        "Namespace of the deployment")
+                .option("--replicas N", REPLICAS.orElse(1), "Number of replicas, or all for one on each eligible node")
+                .option("--singleton|--once", "Run at most one replica at any time; requires spores or validators")
+                .option("--port PORT[:TARGET][/udp]...", "Service port and container port. Default: the image's ports")
+                .option("--env|--set VARIABLE=VALUE...", KEY_VALUE, "Environment variable of the container")
+                .option("--command ARG...", "Command to run in place of the image's, one argument per use")
+                .option(
+                        "--volume SOURCE:TARGET[:ro]...",
+                        "Mount a named volume, or an absolute path of the node's host")
+                .option("--config NAME...", "Mount a value of `container config` as /run/config/NAME")
+                .option("--secret NAME...", "Mount a value of `container secret` as /run/secrets/NAME")
+                .option("--memory SIZE", SIZE_MIB, "Memory limit of a replica. Default: 256M, or 512M for a VM")
+                .option(
+                        "--cpus|--processors N",
+                        decimal(0, 4096),
+                        "CPU limit of a replica. Default: none, or 1 for a VM")
+                .option(
+                        "--class CLASS",
+                        keyword(ServiceClass.class).orElse("user-application"),
+                        "Priority class; a lower class is preempted when capacity is short")
+                .option("--roles ROLE,...", "Run only on nodes with one of these roles")
+                .option("--labels KEY=VALUE,...", KEY_VALUES, "Run only on nodes with all of these labels")
+                .option("--spread LABEL", "Spread replicas over the values of this node label, such as zone")
+                .option(
+                        "--update|--strategy STRATEGY",
+                        keyword(Strategy.class).orElse("rolling"),
+                        "How an update replaces running replicas")
+                .option("--disk SIZE", SIZE_GIB, "Disk size of a VM. Default: the size of its image")
+                .option("--new-disk", "Start the VM from a new disk; the old disk is retained")
+                .option("--ssh-key FILE...", PATH, "Public SSH keys that cloud-init installs in the VM")
+                .option("--user-data FILE", PATH, "User data for cloud-init in the VM")
+                .option("--ram-backup", "Replicate the VM's memory and disk to a standby node, for failover");
+    }
+
+    /// The fields that the command line sets, or all fields of its file.
     static Map<String, Object> fields(Arguments a) throws IOException {
         if (a.has("--file")) {
-            if (a.has("--image") || !a.words().isEmpty()) {
-                throw new UsageException("The file names the image and the deployment; leave out the other.");
+            if (a.has("--image") || a.has("NAME")) {
+                throw new UsageException("Option --file cannot be combined with NAME or --image: the file sets both.");
             }
-            Path file = a.path(a.option("--file", ""));
-            return Document.parse(TextFile.read(file)).fields();
+            return Document.parse(TextFile.read(a.file("--file"))).fields();
         }
         Map<String, Object> fields = new LinkedHashMap<>();
-        String image = a.option("--image", a.option(VM, ""));
+        String image = a.option("--image", a.option("--vm", ""));
         if (!image.isEmpty()) {
             fields.put("image", image);
         }
-        String name = a.word(0, "");
+        String name = a.option("NAME", "");
         if (name.isEmpty()) {
             if (image.isEmpty()) {
-                throw new UsageException("Say which image, as --image nginx, or which file, as --file app.json.");
+                throw new UsageException("Missing image. Use --image nginx, --vm IMAGE or --file app.json.");
             }
             name = name(image);
         }
@@ -81,14 +105,14 @@ final class DeploymentWords {
         return fields;
     }
 
-    /// What makes it a virtual machine.
+    /// Any of these options makes the deployment a VM.
     private static void machine(Arguments a, Map<String, Object> fields) throws IOException {
         Map<String, Object> machine = new LinkedHashMap<>();
         if (a.has("--disk")) {
-            machine.put("diskGiB", a.number("--disk", 0));
+            machine.put("diskGiB", a.number("--disk"));
         }
         if (a.has("--user-data")) {
-            machine.put("userData", TextFile.read(a.path(a.option("--user-data", ""))));
+            machine.put("userData", TextFile.read(a.file("--user-data")));
         }
         if (a.has("--ssh-key")) {
             List<String> keys = new ArrayList<>();
@@ -100,10 +124,10 @@ final class DeploymentWords {
             }
             machine.put("keys", keys);
         }
-        if (a.has(RAM_BACKUP)) {
+        if (a.has("--ram-backup")) {
             machine.put("ramBackup", true);
         }
-        if (a.has(VM) || !machine.isEmpty()) {
+        if (a.has("--vm") || !machine.isEmpty()) {
             fields.put("machine", machine);
         }
     }
@@ -120,20 +144,14 @@ final class DeploymentWords {
 
     private static void options(Arguments a, Map<String, Object> fields) {
         if (a.has("--replicas")) {
-            String replicas = a.option("--replicas", "");
-            fields.put("replicas", replicas.equals("all") ? replicas : (Object) a.number("--replicas", 1));
+            fields.put("replicas", a.get("--replicas", Object.class));
         }
         several(a, "--port", "ports", fields);
         several(a, "--config", "config", fields);
         several(a, "--secret", "secrets", fields);
         several(a, "--command", "command", fields);
-        if (a.has("--set")) {
-            Map<String, String> environment = new LinkedHashMap<>();
-            a.all("--set").forEach(word -> {
-                String[] pair = pair("--set", word, "=");
-                environment.put(pair[0], pair[1]);
-            });
-            fields.put("environment", environment);
+        if (a.has("--env")) {
+            fields.put("environment", a.pairs("--env"));
         }
         if (a.has("--volume")) {
             fields.put(
@@ -141,20 +159,20 @@ final class DeploymentWords {
                     a.all("--volume").stream().map(DeploymentWords::volume).toList());
         }
         if (a.has("--class")) {
-            fields.put("class", a.option("--class", ""));
+            fields.put("class", a.text("--class"));
         }
-        if (a.has("--once")) {
+        if (a.has("--singleton")) {
             fields.put("singleton", true);
         }
         if (a.has("--update")) {
-            fields.put("update", Map.of("strategy", a.option("--update", "")));
+            fields.put("update", Map.of("strategy", a.text("--update")));
         }
         Map<String, Object> resources = new LinkedHashMap<>();
         if (a.has("--memory")) {
-            resources.put("memoryMiB", a.number("--memory", 0));
+            resources.put("memoryMiB", a.number("--memory"));
         }
-        if (a.has("--processors")) {
-            resources.put("processors", real(a.option("--processors", "")));
+        if (a.has("--cpus")) {
+            resources.put("processors", a.decimal("--cpus"));
         }
         Map<String, Object> placement = new LinkedHashMap<>();
         if (a.has("--roles")) {
@@ -164,7 +182,7 @@ final class DeploymentWords {
             placement.put("labels", a.pairs("--labels"));
         }
         if (a.has("--spread")) {
-            placement.put("spread", a.option("--spread", ""));
+            placement.put("spread", a.text("--spread"));
         }
         if (!resources.isEmpty()) {
             fields.put("resources", resources);
@@ -180,37 +198,23 @@ final class DeploymentWords {
         }
     }
 
-    private static double real(String text) {
-        try {
-            return Double.parseDouble(text);
-        } catch (NumberFormatException e) {
-            throw new UsageException("--processors takes a number, as 0.5, not %s.".formatted(text), e);
+    /// An absolute source is a path of the node's host. Any other names a local volume.
+    private static Map<String, Object> volume(String value) {
+        String[] parts = value.split(":", 3);
+        if (parts.length < 2 || parts[0].isEmpty()) {
+            throw new UsageException("Invalid --volume \"%s\": expected SOURCE:TARGET.".formatted(value));
         }
-    }
-
-    /// A path is one of the node, a name is a volume that stays on it.
-    private static Map<String, Object> volume(String word) {
-        String[] pair = pair("--volume", word, ":");
-        String[] target = pair[1].split(":", 2);
         Map<String, Object> volume = new LinkedHashMap<>();
-        volume.put("kind", pair[0].startsWith("/") ? "host" : "local");
-        volume.put("source", pair[0]);
-        volume.put("target", target[0]);
-        switch (target.length == 1 ? "rw" : target[1]) {
+        volume.put("kind", parts[0].startsWith("/") ? "host" : "local");
+        volume.put("source", parts[0]);
+        volume.put("target", parts[1]);
+        switch (parts.length == 2 ? "rw" : parts[2]) {
             case "ro" -> volume.put("readOnly", true);
             case "rw" -> {}
             default ->
                 throw new UsageException(
-                        "Invalid option \"%s\" in --volume %s: expected ro or rw.".formatted(target[1], word));
+                        "Invalid option \"%s\" in --volume %s: expected ro or rw.".formatted(parts[2], value));
         }
         return volume;
-    }
-
-    private static String[] pair(String option, String word, String between) {
-        String[] pair = word.split(between, 2);
-        if (pair.length < 2 || pair[0].isEmpty()) {
-            throw new UsageException("%s takes two parts with %s between, not %s.".formatted(option, between, word));
-        }
-        return pair;
     }
 }

@@ -68,7 +68,7 @@ final class Directing {
         return Optional.ofNullable(all.get(instance))
                 .orElseThrow(() -> new IllegalArgumentException(
                         all.isEmpty()
-                                ? "Nothing is deployed yet; `container deploy --image nginx` begins with it."
+                                ? "Nothing is deployed yet. Start with `container deploy --image nginx`."
                                 : "There is no deployment %s; there are: %s."
                                         .formatted(instance, String.join(", ", all.keySet()))));
     }
@@ -85,8 +85,7 @@ final class Directing {
     Document machine(String instance) {
         Document document = standing(named(instance));
         if (document.deployment().machine().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s is no virtual machine; `vm list` shows those that there are.".formatted(instance));
+            throw new IllegalArgumentException("%s is not a VM. See `vm list`.".formatted(instance));
         }
         return document;
     }
@@ -166,7 +165,7 @@ final class Directing {
         String course = before.rollout().isPresent() ? director.course(before) : "";
         if (!course.isEmpty() && back(director, before).isEmpty()) {
             throw new IllegalStateException(
-                    "%s is being changed: %s%nScale it when that is over; `network rollback %s` ends it."
+                    "%s has a rollout in progress: %s%nScale it afterwards, or cancel it with `network rollback %s`."
                             .formatted(instance, course, before.key()));
         }
         return directive(standing(before).with("replicas", replicas));

@@ -1,8 +1,10 @@
 package network.mycelium.containers.provider.command;
 
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.TEXT;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +24,16 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// `container:` images of this node, which members get from it.
+/// `container:` commands on this node's images, which it also serves to other members.
 @Component(service = CommandGroup.class)
 public final class ImageCommands implements CommandGroup {
+    private static final ValueType IMAGE = parsedBy(network.mycelium.containers.images.model.Reference::parse);
+
     private final Engine engine;
     private final ComponentManager manager;
 
@@ -42,98 +47,99 @@ public final class ImageCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "container",
-                        List.of(
-                                Command.of("images", "", "Images that this node has", 0, 0),
-                                Command.of(
-                                        "import",
-                                        "FILE IMAGE",
-                                        "Take an image from an OCI layout or archive, or from `docker save`",
-                                        2,
-                                        2),
-                                Command.of("pull", "IMAGE", "Fetch an image from members or its registry", 1, 1),
-                                Command.of(
-                                                "login",
-                                                "REGISTRY [--user NAME] [--file FILE|-]",
-                                                "Say who this node is to a registry, by the password in a file;"
-                                                        + " without a user it is nobody again",
-                                                1,
-                                                1)
-                                        .valued("--user", "--file"),
-                                Command.of(
-                                                "sign",
-                                                "IMAGE --key FILE --as ed25519:KEY",
-                                                "Sign an image as a publisher, so that nodes run it that ask for that",
-                                                1,
-                                                1)
-                                        .valued("--key", "--as"),
-                                Command.of("push", "IMAGE TARGET", "Give an image to a registry", 2, 2),
-                                Command.of(
-                                        "forget",
-                                        "IMAGE",
-                                        "Take an image's name away, and its room if no other has it",
-                                        1,
-                                        1)))
-                .allow(Access.READ_ONLY, "images")
-                .localOnly("import", "push", "sign", "login")
-                .answers("[image, digest, used:time, kept]", "images");
+                        Command.named("images", "List the images on this node")
+                                .access(Access.READ_ONLY)
+                                .answers("[image, digest, used:time, kept]")
+                                .runs(_ -> images()),
+                        Command.named("import", "Import an image from a file")
+                                .alias("load")
+                                .argument("FILE", PATH, "An OCI layout or archive, or the output of `docker save`")
+                                .argument("IMAGE", IMAGE, "The name and tag to give it")
+                                .example("shop.tar shop:1")
+                                .runs(this::load),
+                        Command.named("pull", "Download an image from other nodes or its registry")
+                                .argument("IMAGE", IMAGE, "The image to download")
+                                .example("nginx:1.27")
+                                .runs(this::pull),
+                        Command.named("login", "Set or remove this node's credentials for a registry")
+                                .argument("REGISTRY", "The registry's host name")
+                                .option(
+                                        "--user|--username NAME",
+                                        "The user name. Without it, the credentials are removed")
+                                .option(
+                                        "--file FILE",
+                                        PATH.orElse("-"),
+                                        "File with the password, or - for standard input")
+                                .localOnly()
+                                .example("registry.example --user ci --file token.txt")
+                                .runs(this::login),
+                        Command.named("sign", "Sign an image with a publisher's key")
+                                .argument("IMAGE", IMAGE, "The image to sign")
+                                .requiredOption("--key FILE", PATH, "The private key, from `repo keygen`")
+                                .requiredOption("--as ed25519:KEY", TEXT, "The public key that `repo keygen` printed")
+                                .localOnly()
+                                .example("shop:1 --key publisher.key --as ed25519:KEY")
+                                .runs(this::sign),
+                        Command.named("push", "Upload an image to a registry")
+                                .argument("IMAGE", IMAGE, "The image to upload")
+                                .argument("TARGET", IMAGE, "Its name and tag in the registry")
+                                .localOnly()
+                                .example("shop:1 registry.example/team/shop:1")
+                                .runs(this::push),
+                        Command.named("forget", "Remove an image tag from this node")
+                                .alias("remove-image", "rmi")
+                                .details("The image is deleted if no other tag refers to it.")
+                                .argument("IMAGE", IMAGE, "The tag to remove")
+                                .example("shop:1")
+                                .runs(this::forget))
+                .topic("Images");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "images" -> images();
-            case "import" -> {
-                Image image = engine.images().importFrom(a.path(0), reference(a, 1));
-                ImportHold.take(manager);
-                // Other nodes believe only the tags of operators.
-                String pinned = image.reference().familiar();
-                yield "%s is here, and members get it from this node. `container deploy --image %s` runs it."
-                        .formatted(pinned, engine.isOperator() ? a.word(1) : pinned);
-            }
-            case "pull" -> {
-                Resolved found = engine.images().renew(reference(a, 0), Platform.here());
-                engine.images().unpack(found.image()).close();
-                yield found.warning().map("Warning: %s\n"::formatted).orElse("")
-                        + "%s is here.".formatted(found.image().reference().familiar());
-            }
-            case "login" -> login(a);
-            case "sign" -> {
-                if (!a.has("--key") || !a.has("--as")) {
-                    throw new UsageException("Say which key, and its public half, as `repo keygen` gave them.");
-                }
-                Path key = a.path(a.option("--key", ""));
-                engine.images()
-                        .sign(
-                                engine.images().find(reference(a, 0), Platform.here()),
-                                ImageKeys.read(key, a.option("--as", "")));
-                yield "%s is signed; the signature goes where the image goes.".formatted(a.word(0));
-            }
-            case "push" -> {
-                engine.images().push(engine.images().find(reference(a, 0), Platform.here()), reference(a, 1));
-                yield "%s is at %s.".formatted(a.word(0), a.word(1));
-            }
-            case "forget" -> forget(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private String load(Arguments a) throws Exception {
+        Image image = engine.images().importFrom(a.file("FILE"), reference(a, "IMAGE"));
+        ImportHold.take(manager);
+        // Other nodes trust only the tags of operators.
+        String pinned = image.reference().familiar();
+        return "Imported %s. Other nodes download it from this one. Run it with `container deploy --image %s`."
+                .formatted(pinned, engine.isOperator() ? a.text("IMAGE") : pinned);
     }
 
-    private static network.mycelium.containers.images.model.Reference reference(Arguments a, int word) {
-        return a.word(word, network.mycelium.containers.images.model.Reference::parse);
+    private String pull(Arguments a) throws Exception {
+        Resolved found = engine.images().renew(reference(a, "IMAGE"), Platform.here());
+        engine.images().unpack(found.image()).close();
+        return found.warning().map("Warning: %s\n"::formatted).orElse("")
+                + "Pulled %s.".formatted(found.image().reference().familiar());
+    }
+
+    private String sign(Arguments a) throws Exception {
+        Image image = engine.images().find(reference(a, "IMAGE"), Platform.here());
+        engine.images().sign(image, ImageKeys.read(a.file("--key"), a.text("--as")));
+        return "Signed %s. The signature is distributed with the image.".formatted(a.text("IMAGE"));
+    }
+
+    private String push(Arguments a) throws Exception {
+        engine.images().push(engine.images().find(reference(a, "IMAGE"), Platform.here()), reference(a, "TARGET"));
+        return "Pushed %s to %s.".formatted(a.text("IMAGE"), a.text("TARGET"));
+    }
+
+    private static network.mycelium.containers.images.model.Reference reference(Arguments a, String name) {
+        return a.get(name, network.mycelium.containers.images.model.Reference.class);
     }
 
     private String login(Arguments a) throws IOException {
+        String registry = a.text("REGISTRY");
         String user = a.option("--user", "");
         if (user.isEmpty()) {
-            engine.logins().set(a.word(0), Optional.empty());
-            return "%s is asked without a login.".formatted(a.word(0));
+            engine.logins().set(registry, Optional.empty());
+            return "Removed the credentials for %s.".formatted(registry);
         }
-        if (user.contains(" ") || a.word(0).contains(" ")) {
-            throw new UsageException("Neither a registry nor a user has a space in its name.");
+        if (user.contains(" ") || registry.contains(" ")) {
+            throw new UsageException("REGISTRY and --user must not contain spaces.");
         }
-        // Typed, or in a file: nobody sees it in a list of processes.
-        Login login = new Login(user, a.firstLineOf(a.option("--file", "-")));
-        engine.logins().set(a.word(0), Optional.of(login));
-        return "%s is asked as %s from now on.".formatted(a.word(0), user);
+        // Not an argument, which the process list would show.
+        Login login = new Login(user, a.firstLineOf(a.text("--file")));
+        engine.logins().set(registry, Optional.of(login));
+        return "Stored the credentials for %s, user %s.".formatted(registry, user);
     }
 
     private Table images() {
@@ -149,12 +155,12 @@ public final class ImageCommands implements CommandGroup {
     }
 
     private String forget(Arguments a) throws IOException {
-        if (!engine.images().store().remove(reference(a, 0))) {
+        if (!engine.images().store().remove(reference(a, "IMAGE"))) {
             throw new IllegalArgumentException(
-                    "This node has no image %s; `container images` shows those that it has.".formatted(a.word(0)));
+                    "This node has no image %s. See `container images`.".formatted(a.text("IMAGE")));
         }
         engine.images().store().collect();
-        return "%s is forgotten here.".formatted(a.word(0));
+        return "Removed %s from this node.".formatted(a.text("IMAGE"));
     }
 
     @Override

@@ -105,7 +105,7 @@ record LogReader(Reach reach, PrintStream out) {
                 // A console ends its lines with a carriage return, which would be shown as an escape.
                 out.println(name.get() + (text.endsWith("\r") ? text.substring(0, text.length() - 1) : text));
                 if (out.checkError()) {
-                    throw new IOException("Nobody reads the log any more");
+                    throw new IOException("The caller closed the log stream");
                 }
             }
             line.reset();

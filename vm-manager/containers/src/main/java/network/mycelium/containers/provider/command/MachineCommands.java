@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.command;
 
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.SIZE_GIB;
+
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
@@ -19,15 +22,17 @@ import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// `vm:` virtual machines of the network. They are deployed, changed and ended as containers are.
+/// `vm:` commands. VMs are created, updated and removed with the `container` commands.
 @Component(service = CommandGroup.class)
 public final class MachineCommands implements CommandGroup {
+    private static final String VM = "DEPLOYMENT";
     private static final String YES = "--yes";
     private static final int RESTART_SECONDS = 300;
 
@@ -70,107 +75,134 @@ public final class MachineCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "vm",
-                        Stream.concat(machineCommands().stream(), diskCommands().stream())
-                                .toList())
-                .allow(Access.READ_ONLY, "list", "disks")
-                .allow(Access.STANDARD, "snapshots")
-                .usesKey("console", "snapshot", "snapshots", "restore", "delete-snapshot", "migrate")
-                .usesKey("use-disk", "reset", "grow", "export", "delete-disk")
-                .localOnly("export")
-                .answers("{machine, snapshot, taken:time, bytes:integer, pauseMillis:integer, node}", "snapshot")
-                .answers("[machine, snapshot, taken:time, bytes:integer, node]", "snapshots")
-                .answers(
-                        "[machine, disk, role, node, reachable, capacity:integer, written:integer, modified:time]",
-                        "disks")
-                .answers("{machine, disk, file, bytes:integer}", "export")
-                .answers(
-                        "[machine, address, memory:integer, processors:number, image, node:text?, backup:text?, status]",
-                        "list");
+                "vm",
+                Stream.of(machineCommands(), snapshotCommands(), diskCommands())
+                        .flatMap(List::stream)
+                        .toList());
     }
 
-    private static List<Command> machineCommands() {
+    private static CommandBuilder onVm(String name, String summary, String topic) {
+        return Command.named(name, summary)
+                .topic(topic)
+                .argument(VM, "The VM's deployment")
+                .usesKey();
+    }
+
+    private List<Command> machineCommands() {
         return List.of(
-                Command.of("list", "", "List VMs with their nodes and status", 0, 0),
-                Command.of("console", "DEPLOYMENT", "Attach to the serial console of a VM; Ctrl-C detaches", 1, 1),
-                Command.of(
-                        "snapshot", "DEPLOYMENT NAME", "Save the memory, devices and disk of a VM on its node", 2, 2),
-                Command.of("snapshots", "[DEPLOYMENT]", "List the snapshots on all reachable nodes", 0, 1),
-                Command.of("restore", "DEPLOYMENT NAME", "Resume a VM from a snapshot; its disk is retained", 2, 2),
-                Command.of("migrate", "DEPLOYMENT [NODE]", "Live-migrate a VM to another node", 1, 2),
-                Command.of("delete-snapshot", "DEPLOYMENT NAME", "Delete a snapshot on its node", 2, 2));
+                Command.named("list", "List VMs with their nodes and status")
+                        .alias("ls")
+                        .topic("VMs")
+                        .details("Create a VM with `container deploy NAME --vm IMAGE`.")
+                        .access(Access.READ_ONLY)
+                        .answers("[machine, address, memory:integer, processors:number, image, node:text?, "
+                                + "backup:text?, status]")
+                        .runs(_ -> new MachineList(changes, places, services::of).table()),
+                onVm("console", "Attach to the serial console of a VM", "VMs")
+                        .details("Ctrl-C detaches.")
+                        .example("db")
+                        .runs(this::console),
+                onVm("migrate", "Live-migrate a VM to another node", "VMs")
+                        .argument(
+                                "[NODE]",
+                                "The target. Default: the VM's standby, or the node with the fewest workloads")
+                        .example("db birch")
+                        .runs(this::migrate));
     }
 
-    private static List<Command> diskCommands() {
+    private List<Command> snapshotCommands() {
         return List.of(
-                Command.of("disks", "[DEPLOYMENT]", "List the disks of VMs on all nodes", 0, 1),
-                Command.of("use-disk", "DEPLOYMENT DISK [--yes]", "Restart a VM from another of its disks", 2, 2)
-                        .with(List.of(YES), List.of()),
-                Command.of("reset", "DEPLOYMENT [--yes]", "Restart a VM from its image; its disk is retained", 1, 1)
-                        .with(List.of(YES), List.of()),
-                Command.of("grow", "DEPLOYMENT GIB", "Enlarge the disk of a VM and restart it", 2, 2),
-                Command.of("export", "DEPLOYMENT FILE [--disk DISK]", "Write a VM's disk to a raw image file", 2, 2)
-                        .with(List.of(), List.of("--disk")),
-                Command.of("delete-disk", "DEPLOYMENT DISK [--yes]", "Delete a disk that no VM runs from", 2, 2)
-                        .with(List.of(YES), List.of()));
+                onVm("snapshot", "Save the memory, devices and disk of a VM on its node", "Snapshots")
+                        .argument("NAME", "A name for the snapshot")
+                        .answers("{machine, snapshot, taken:time, bytes:integer, pauseMillis:integer, node}")
+                        .example("db before-update")
+                        .runs(a -> snapshots.take(a.text(VM), a.text("NAME"))),
+                Command.named("snapshots", "List the snapshots on all reachable nodes")
+                        .topic("Snapshots")
+                        .argument("[DEPLOYMENT]", "List only the snapshots of this VM")
+                        .access(Access.STANDARD)
+                        .usesKey()
+                        .answers("[machine, snapshot, taken:time, bytes:integer, node]")
+                        .example("db")
+                        .runs((a, out) -> snapshots.list(a.option(VM, ""), a.has("--json") ? null : out)),
+                onVm("restore", "Resume a VM from a snapshot", "Snapshots")
+                        .details("The current disk is retained.")
+                        .argument("NAME", "The snapshot to restore")
+                        .example("db before-update")
+                        .runs(a -> snapshots.restore(a.text(VM), a.text("NAME"))),
+                onVm("delete-snapshot", "Delete a snapshot", "Snapshots")
+                        .argument("NAME", "The snapshot to delete")
+                        .example("db before-update")
+                        .runs(a -> snapshots.delete(a.text(VM), a.text("NAME"))));
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "list" -> new MachineList(changes, places, services::of).table();
-            case "console" -> {
-                Places.Place place = places.of(a.word(0)).getFirst();
-                reach.run(
-                        place.node(),
-                        Request.attach(place.container()),
-                        new Streams(a.input(), out, out, new Window()));
-                yield null;
-            }
-            case "snapshot" -> snapshots.take(a.word(0), a.word(1));
-            case "snapshots" -> snapshots.list(a.word(0, ""), a.has("--json") ? null : out);
-            case "restore" -> snapshots.restore(a.word(0), a.word(1));
-            case "migrate" -> migrate(a, out);
-            case "delete-snapshot" -> snapshots.delete(a.word(0), a.word(1));
-            case "disks" -> disks.list(a.word(0, ""));
-            case "use-disk" -> {
-                disks.use(a.word(0), a.word(1), a.has(YES));
-                yield restarted(a, "from disk " + a.word(1), out);
-            }
-            case "reset" -> {
-                disks.reset(a.word(0), a.has(YES));
-                yield restarted(a, "from a new disk", out);
-            }
-            case "grow" -> {
-                disks.grow(a.word(0), a.word(1, MachineCommands::gibibytes));
-                yield restarted(a, "with a disk of %s GiB".formatted(a.word(1)), out);
-            }
-            case "export" -> disks.export(a.word(0), a.option("--disk", ""), a.path(1));
-            case "delete-disk" -> disks.delete(a.word(0), a.word(1), a.has(YES));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private List<Command> diskCommands() {
+        String confirm = "Apply the change. Without it, the command only shows what would happen";
+        return List.of(
+                Command.named("disks", "List the disks of VMs on all nodes")
+                        .topic("Disks")
+                        .argument("[DEPLOYMENT]", "List only the disks of this VM")
+                        .access(Access.READ_ONLY)
+                        .answers("[machine, disk, role, node, reachable, capacity:integer, written:integer, "
+                                + "modified:time]")
+                        .example("db")
+                        .runs(a -> disks.list(a.option(VM, ""))),
+                onVm("use-disk", "Restart a VM from another of its disks", "Disks")
+                        .argument("DISK", "The disk's ID, from `vm disks`")
+                        .option(YES, confirm)
+                        .example("db DISK --yes")
+                        .runs((a, out) -> {
+                            disks.use(a.text(VM), a.text("DISK"), a.has(YES));
+                            return restarted(a, "from disk " + a.text("DISK"), out);
+                        }),
+                onVm("reset", "Restart a VM from a new disk of its image", "Disks")
+                        .details("The current disk is retained.")
+                        .option(YES, confirm)
+                        .example("db --yes")
+                        .runs((a, out) -> {
+                            disks.reset(a.text(VM), a.has(YES));
+                            return restarted(a, "from a new disk", out);
+                        }),
+                onVm("grow", "Enlarge the disk of a VM and restart it", "Disks")
+                        .alias("expand")
+                        .argument("SIZE", SIZE_GIB.between("1G", "512G"), "The new size")
+                        .example("db 20G")
+                        .runs((a, out) -> {
+                            disks.grow(a.text(VM), a.number("SIZE"));
+                            return restarted(a, "with a disk of %d GiB".formatted(a.number("SIZE")), out);
+                        }),
+                onVm("export", "Write a VM's disk to a raw image file", "Disks")
+                        .argument("FILE", PATH, "The file to create")
+                        .option("--disk DISK", "The disk's ID. Default: the current disk")
+                        .answers("{machine, disk, file, bytes:integer}")
+                        .example("db db.img")
+                        .runs(a -> disks.export(a.text(VM), a.option("--disk", ""), a.file("FILE"))),
+                onVm("delete-disk", "Delete a disk that no VM runs from", "Disks")
+                        .argument("DISK", "The disk's ID, from `vm disks`")
+                        .option(YES, confirm)
+                        .example("db DISK --yes")
+                        .runs(a -> disks.delete(a.text(VM), a.text("DISK"), a.has(YES))));
     }
 
-    private static int gibibytes(String text) {
-        if (!text.matches("[1-9]\\d{0,3}")) {
-            throw new IllegalArgumentException("Invalid size \"%s\": expected whole GiB, such as 20.".formatted(text));
-        }
-        return Integer.parseInt(text);
+    private Object console(Arguments a, PrintStream out) throws Exception {
+        Places.Place place = places.of(a.text(VM)).getFirst();
+        reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), out, out, new Window()));
+        return null;
     }
 
     private String restarted(Arguments a, String how, PrintStream out) throws InterruptedException {
-        Directive directive = directing.named(a.word(0));
+        Directive directive = directing.named(a.text(VM));
         if (directive.count() == 0) {
-            return "%s is stopped, and will start %s.".formatted(a.word(0), how);
+            return "%s is stopped, and will start %s.".formatted(a.text(VM), how);
         }
         new Wait(director, services::of, a.has("--json") ? null : out, System::nanoTime)
                 .until(Directing.document(directive).deployment(), directive, RESTART_SECONDS);
-        return "%s runs %s.".formatted(a.word(0), how);
+        return "%s runs %s.".formatted(a.text(VM), how);
     }
 
     private String migrate(Arguments a, PrintStream out) throws Exception {
         var migration = new Migration(changes, places, reach::order, this::sign, a.has("--json") ? null : out);
-        return "%s runs on %s.".formatted(a.word(0), migration.move(a.word(0), a.word(1, "")));
+        return "%s runs on %s.".formatted(a.text(VM), migration.move(a.text(VM), a.option("NODE", "")));
     }
 
     private void sign(MachineChanges.Change change) throws Exception {
@@ -192,7 +224,7 @@ public final class MachineCommands implements CommandGroup {
         if (kind.equals("NODE")) {
             return director.nodes().stream().map(Director.NodeReport::name).toList();
         }
-        return kind.equals("DEPLOYMENT")
+        return kind.equals(VM)
                 ? directing.all().values().stream()
                         .map(directive -> Directing.document(directive).deployment())
                         .filter(deployment -> deployment.machine().isPresent())

@@ -34,7 +34,7 @@ record Migration(MachineChanges changes, Places places, Asking asking, Signing s
         StateBinding binding = binding(instance);
         String from = binding.owner();
         if (!Boolean.TRUE.equals(status(from, instance).get("runs"))) {
-            throw new IllegalStateException("%s does not run now; `vm list` says why.".formatted(instance));
+            throw new IllegalStateException("%s is not running. See `vm list`.".formatted(instance));
         }
         String target = named.orElseGet(() -> target(binding, instance));
         if (target.equals(from)) {

@@ -73,13 +73,12 @@ public final class Places {
         String[] parts = words.split("/", 2);
         List<Place> chosen = now(words)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no deployment %s; `container services` shows those that there are."
-                                .formatted(parts[0])));
+                        "There is no deployment %s. See `container services`.".formatted(parts[0])));
         if (chosen.isEmpty()) {
             List<Place> all = now(parts[0]).orElse(List.of());
             throw new IllegalArgumentException(
                     all.isEmpty()
-                            ? "%s runs nowhere now; `container services %s` tells more.".formatted(parts[0], parts[0])
+                            ? "%s has no running replica. See `container services %s`.".formatted(parts[0], parts[0])
                             : "%s has no replica %s; there are: %s."
                                     .formatted(
                                             parts[0],

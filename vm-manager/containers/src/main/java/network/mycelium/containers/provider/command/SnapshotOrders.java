@@ -45,7 +45,7 @@ record SnapshotOrders(Director director, Directing directing, Places places, Ask
         }
         told.put("node", places.name(node));
         return new Shown(
-                "The snapshot %s of %s is on %s: %d MiB. The machine stood still for %s ms."
+                "The snapshot %s of %s is on %s: %d MiB. The VM was paused for %s ms."
                         .formatted(
                                 name,
                                 instance,
@@ -73,7 +73,7 @@ record SnapshotOrders(Director director, Directing directing, Places places, Ask
                     }
                 } catch (RuntimeFault | IOException e) {
                     if (out != null) {
-                        out.println(node.name() + " does not tell its snapshots: " + e.getMessage());
+                        out.println(node.name() + " did not report its snapshots: " + e.getMessage());
                     }
                 }
             }
@@ -89,7 +89,7 @@ record SnapshotOrders(Director director, Directing directing, Places places, Ask
                 && snapshot.get("bytes") instanceof Long bytes) {
             return new Found(node.peer(), node.name(), machine, name, Instant.parse(taken), bytes);
         }
-        throw new IllegalStateException(node.name() + " tells of snapshots what this node does not understand.");
+        throw new IllegalStateException(node.name() + " sent an invalid list of snapshots.");
     }
 
     Table list(String instance, PrintStream out) throws InterruptedException {
@@ -133,7 +133,7 @@ record SnapshotOrders(Director director, Directing directing, Places places, Ask
         }
         try {
             asking.order(node, instance, "restore", name);
-            return "%s goes on from %s, as it was at %s.".formatted(instance, name, there.getFirst().taken);
+            return "%s resumed from snapshot %s, taken at %s.".formatted(instance, name, there.getFirst().taken);
         } catch (RuntimeFault | IOException e) {
             throw new IllegalStateException("%s is not restored: %s.".formatted(instance, e.getMessage()), e);
         }

@@ -40,27 +40,28 @@ record Wait(
             String problems = String.join("; ", ServiceTables.problems(director, directive, director.nodes()));
             if (now - begun > SETTLED && directive.rollout().isEmpty() && problems.contains(Deployments.CRASH_LOOP)) {
                 throw new IllegalStateException(
-                        "%s does not run. %s%nIt is restarted; `container logs %s` may tell more."
+                        "%s is in a crash loop. %s%nThe node keeps restarting it. See `container logs %s`."
                                 .formatted(deployment.instance(), problems, deployment.instance()));
             }
             if (director.shortfall(directive).isEmpty()
                     || serving < Math.min(wanted, director.placement(directive).size())) {
                 placed = now;
             } else if (now - placed > SETTLED) {
-                throw new IllegalStateException("%d of %d replicas serve. %s%nThe others start when that changes."
-                        .formatted(serving, wanted, problems));
+                throw new IllegalStateException(
+                        "%d of %d replicas are ready. %s%nThe others start when a node can run them."
+                                .formatted(serving, wanted, problems));
             }
             if (now - begun > TimeUnit.SECONDS.toNanos(seconds)) {
                 throw new IllegalStateException(
-                        "After %d s %d of %d replicas serve. %s%nIt goes on; `container services %s` tells how far it is."
+                        "Timed out after %d s: %d of %d replicas are ready. %s%nThe rollout continues. See `container services %s`."
                                 .formatted(seconds, serving, wanted, problems, deployment.instance()));
             }
             if (out != null && now - begun > TELL) {
-                said = tell(said, "  %d of %d replicas serve. %s".formatted(serving, wanted, problems));
+                said = tell(said, "  %d of %d replicas are ready. %s".formatted(serving, wanted, problems));
             }
             LockSupport.parkNanos(LOOK);
             if (Thread.interrupted()) {
-                throw new InterruptedException("Nobody waits any more; the deployment goes on.");
+                throw new InterruptedException("The wait was interrupted. The rollout continues.");
             }
         }
     }
@@ -77,7 +78,7 @@ record Wait(
     private void throwIfBack(Deployment deployment, Directive directive) {
         Directing.back(director, directive).ifPresent(why -> {
             throw new IllegalStateException(
-                    "%s goes on as it was before, for the change failed: %s%n`container logs %s` may tell more."
+                    "%s was rolled back, because the update failed: %s%nSee `container logs %s`."
                             .formatted(deployment.instance(), why, deployment.instance()));
         });
     }

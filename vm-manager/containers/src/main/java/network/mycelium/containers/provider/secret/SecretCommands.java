@@ -1,5 +1,11 @@
 package network.mycelium.containers.provider.secret;
 
+import static network.mycelium.identity.SealedStatements.CONFIG;
+import static network.mycelium.identity.SealedStatements.SECRET;
+import static network.mycelium.node.command.ValueType.ACCESS;
+import static network.mycelium.node.command.ValueType.KEY_VALUES;
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +24,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
@@ -27,11 +34,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `container:secret` and `container:config`: values that containers are given. They come from a file or are typed,
-/// never from the words of a command; and of a secret nothing is ever shown.
+/// `container:secret` and `container:config`. A value comes from a file or standard input, never from an argument. A
+/// secret is never shown.
 @Component(service = CommandGroup.class)
 public final class SecretCommands implements CommandGroup {
-    private static final String READERS = "[--least ACCESS] [--roles ROLE,...] [--labels KEY=VALUE,...]";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final int RANDOM_BYTES = 32;
 
@@ -46,46 +52,67 @@ public final class SecretCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "container",
-                        List.of(
-                                Command.of(
-                                                "secret",
-                                                "list | set NAME [--file FILE|-] [--random] " + READERS
-                                                        + " | remove NAME",
-                                                "Passwords and keys for containers; without a file one line is typed",
-                                                1,
-                                                2)
-                                        .with(List.of("--random"), List.of("--file", "--least", "--roles", "--labels")),
-                                Command.of(
-                                                "config",
-                                                "list | set NAME [--file FILE|-] " + READERS
-                                                        + " | get NAME | remove NAME",
-                                                "Configuration for containers; without a file one line is typed",
-                                                1,
-                                                2)
-                                        .with(List.of(), List.of("--file", "--least", "--roles", "--labels"))))
-                .usesKey("secret", "config")
-                .localOnly("secret", "config");
+                        Command.named("secret", "Manage passwords and keys for containers")
+                                .details("A secret is never shown. Mount it with `container deploy --secret NAME`.")
+                                .subcommand(listCommand(SECRET, "List secrets"))
+                                .subcommand(setCommand("Create or replace a secret")
+                                        .option("--random", "Generate a random value of 256 bits")
+                                        .example("db-password --file password.txt --roles db")
+                                        .runs((a, out) -> set(SECRET, a, out)))
+                                .subcommand(removeCommand(SECRET, "Remove a secret"))
+                                .usesKey()
+                                .localOnly()
+                                .build(),
+                        Command.named("config", "Manage configuration files for containers")
+                                .details("Mount a value with `container deploy --config NAME`.")
+                                .subcommand(listCommand(CONFIG, "List configuration values"))
+                                .subcommand(setCommand("Create or replace a configuration value")
+                                        .example("site.conf --file site.conf")
+                                        .runs((a, out) -> set(CONFIG, a, out)))
+                                .subcommand(Command.named("get", "Print a configuration value")
+                                        .argument("NAME", "The value to print")
+                                        .example("site.conf")
+                                        .runs(a -> new String(
+                                                store().read(CONFIG, a.text("NAME")), StandardCharsets.UTF_8)))
+                                .subcommand(removeCommand(CONFIG, "Remove a configuration value"))
+                                .usesKey()
+                                .localOnly()
+                                .build())
+                .topic("Configuration");
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws Exception {
-        SealedStatements here = NetworkIdentity.needed(sealed);
-        String kind = command.equals("secret") ? SealedStatements.SECRET : SealedStatements.CONFIG;
-        return switch (arguments.word(0)) {
-            case "list" -> list(here, kind);
-            case "set" -> set(here, kind, arguments, out);
-            case "remove" -> {
-                here.withdraw(kind, arguments.word(1));
-                yield told(kind, arguments.word(1));
-            }
-            case "get" -> {
-                if (kind.equals(SealedStatements.SECRET)) {
-                    throw new UsageException("A secret is never shown; containers get it.");
-                }
-                yield new String(here.read(kind, arguments.word(1)), StandardCharsets.UTF_8);
-            }
-            default -> throw new UsageException("There is no `container %s %s`.".formatted(command, arguments.word(0)));
-        };
+    private Command listCommand(String kind, String summary) {
+        return Command.named("list", summary).alias("ls").runs(_ -> list(store(), kind));
+    }
+
+    private static CommandBuilder setCommand(String summary) {
+        return Command.named("set", summary)
+                .argument("NAME", "The name that deployments refer to")
+                .option(
+                        "--file FILE",
+                        PATH,
+                        "File with the value, or - for standard input. Default: prompt for one line")
+                .option(
+                        "--min-access|--least ACCESS",
+                        ACCESS.orElse("standard"),
+                        "Lowest access level of nodes that may read it")
+                .option("--roles ROLE,...", "Only nodes with one of these roles may read it")
+                .option("--labels KEY=VALUE,...", KEY_VALUES, "Only nodes with all of these labels may read it");
+    }
+
+    private Command removeCommand(String kind, String summary) {
+        return Command.named("remove", summary)
+                .alias("rm")
+                .argument("NAME", "The value to remove")
+                .example("old-value")
+                .runs(a -> {
+                    store().withdraw(kind, a.text("NAME"));
+                    return told(kind, a.text("NAME"));
+                });
+    }
+
+    private SealedStatements store() {
+        return NetworkIdentity.needed(sealed);
     }
 
     private static Table list(SealedStatements sealed, String kind) throws IdentityException {
@@ -114,14 +141,16 @@ public final class SecretCommands implements CommandGroup {
         return text.toString();
     }
 
-    private String set(SealedStatements here, String kind, Arguments arguments, PrintStream out) throws Exception {
-        String name = arguments.word(1);
+    private String set(String kind, Arguments arguments, PrintStream out) throws Exception {
+        SealedStatements here = store();
+        String name = arguments.text("NAME");
         if (!NAME.matcher(name).matches()) {
             throw new UsageException(
-                    "A name has 1 to 63 letters, digits, dots, hyphens and underscores, not %s.".formatted(name));
+                    "Invalid NAME \"%s\": expected 1 to 63 letters, digits, dots, hyphens and underscores."
+                            .formatted(name));
         }
         var readers = new Readers(
-                Access.parse(arguments.option("--least", Access.STANDARD.text())),
+                arguments.get("--min-access", Access.class),
                 arguments.list("--roles", ""),
                 arguments.pairs("--labels"));
         here.publish(kind, name, value(arguments, name, out), readers);
@@ -135,7 +164,7 @@ public final class SecretCommands implements CommandGroup {
             return Base64.getUrlEncoder().withoutPadding().encode(random);
         }
         if (arguments.has("--file")) {
-            return arguments.contentOf(arguments.option("--file", ""), SealedStatements.MAX_CONTENT);
+            return arguments.contentOf(arguments.text("--file"), SealedStatements.MAX_CONTENT);
         }
         out.println("Type the value of " + name + ", on one line:");
         String line = arguments.firstLineOf("-");
@@ -155,7 +184,7 @@ public final class SecretCommands implements CommandGroup {
         SealedStatements here = sealed;
         return here == null || !kind.equals("NAME")
                 ? List.of()
-                : here.of(command.equals("secret") ? SealedStatements.SECRET : SealedStatements.CONFIG).stream()
+                : here.of(command.equals("secret") ? SECRET : CONFIG).stream()
                         .map(Statement::key)
                         .toList();
     }

@@ -1,14 +1,12 @@
 package network.mycelium.containers.provider.volume;
 
-import java.io.PrintStream;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -28,27 +26,21 @@ public final class ContainerVolumeCommand implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                "container",
-                List.of(Command.of(
-                                "volume",
-                                "list | remove VOLUME [--yes]",
-                                "List or remove the volumes of this node; the scope `volume` does more",
-                                1,
-                                2)
-                        .flags("--yes")));
+                        "container",
+                        Command.named("volume", "List or remove the volumes of this node")
+                                .details("The `volume` commands also grow, export and import volumes.")
+                                .subcommand(Command.named("list", "List the volumes of this node")
+                                        .alias("ls")
+                                        .runs(_ -> list()))
+                                .subcommand(VolumeCommands.removeCommand().runs(a -> commands.remove(a)))
+                                .build())
+                .topic("Containers");
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws Exception {
-        return switch (arguments.word(0)) {
-            case "list" -> {
-                Table table = Table.of("name");
-                volumes.store().names().forEach(table::row);
-                yield table;
-            }
-            case "remove" -> commands.remove(arguments.word(1), arguments.has("--yes"));
-            default -> throw new UsageException("There is no `container volume %s`.".formatted(arguments.word(0)));
-        };
+    private Table list() throws IOException {
+        Table table = Table.of("name");
+        volumes.store().names().forEach(table::row);
+        return table;
     }
 
     @Override

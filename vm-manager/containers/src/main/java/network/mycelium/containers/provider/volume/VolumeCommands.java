@@ -1,7 +1,10 @@
 package network.mycelium.containers.provider.volume;
 
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.SIZE;
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -31,6 +34,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -46,6 +50,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = {CommandGroup.class, VolumeCommands.class})
 public final class VolumeCommands implements CommandGroup {
     private static final String YES = "--yes";
+    private static final String YES_HELP = "Apply the change. Without it, the command only shows what would happen";
+    private static final String VOLUME_HELP = "The volume, as DEPLOYMENT_SOURCE";
     /// How long a change takes at most to appear in the list.
     private static final Duration LISTED = Duration.ofSeconds(5);
 
@@ -79,52 +85,60 @@ public final class VolumeCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "volume",
-                        List.of(
-                                Command.of(
-                                        "list",
-                                        "[DEPLOYMENT]",
-                                        "List the volumes of all nodes, and which are current",
-                                        0,
-                                        1),
-                                Command.of(
-                                                "choose",
-                                                "DEPLOYMENT NODE [--replica N] [--empty] [--yes]",
-                                                "Run a replica from another node's copy of its volumes, or start it empty",
-                                                2,
-                                                2)
-                                        .flags("--empty", YES)
-                                        .valued("--replica"),
-                                Command.of("grow", "VOLUME SIZE", "Enlarge a volume of this node", 2, 2),
-                                Command.of("export", "VOLUME FILE", "Write a volume of this node to a tar file", 2, 2),
-                                Command.of(
-                                                "import",
-                                                "VOLUME FILE [--yes]",
-                                                "Create a volume on this node from a tar file",
-                                                2,
-                                                2)
-                                        .flags(YES),
-                                Command.of("remove", "VOLUME [--yes]", "Delete a volume of this node", 1, 1)
-                                        .flags(YES)))
-                .allow(Access.READ_ONLY, "list")
-                .usesKey("choose")
-                .answers("[name, node, copy, used:integer, size:integer, written:time, reachable:flag]", "list");
+                        Command.named("list", "List the volumes of all nodes, and which are current")
+                                .alias("ls")
+                                .argument("[DEPLOYMENT]", "List only the volumes of this deployment")
+                                .access(Access.READ_ONLY)
+                                .answers("[name, node, copy, used:integer, size:integer, written:time, reachable:flag]")
+                                .example("db")
+                                .runs(a -> list(a.option("DEPLOYMENT", ""))),
+                        Command.named(
+                                        "choose",
+                                        "Run a replica from another node's copy of its volumes, or start it empty")
+                                .argument("DEPLOYMENT", "A deployment with a local volume")
+                                .argument("NODE", "The node to run the replica on")
+                                .option(
+                                        "--replica N",
+                                        integer(1).orElse(1),
+                                        "The replica's number; required if there are several")
+                                .option("--empty", "Start with empty volumes; existing data is retained")
+                                .option(YES, YES_HELP)
+                                .usesKey()
+                                .example("db birch --yes")
+                                .runs(this::choose),
+                        Command.named("grow", "Enlarge a volume of this node")
+                                .alias("expand")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .argument("SIZE", SIZE, "The new size")
+                                .example("db_data 20G")
+                                .runs(a -> grow(a.text("VOLUME"), a.size("SIZE"))),
+                        Command.named("export", "Write a volume of this node to a tar file")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .argument("FILE", PATH, "The tar file to create")
+                                .example("db_data db.tar")
+                                .runs(a -> export(a.text("VOLUME"), a.file("FILE"))),
+                        Command.named("import", "Create a volume on this node from a tar file")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .argument("FILE", PATH, "The tar file to read")
+                                .option(YES, "Replace an existing volume, which is retained under another name")
+                                .example("db_data db.tar")
+                                .runs(a -> load(name(a.text("VOLUME")), a.file("FILE"), a.has(YES))),
+                        removeCommand().runs(this::remove))
+                .topic("Volumes");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "list" -> list(a.word(0, ""));
-            case "choose" -> choose(a);
-            case "grow" -> grow(a.word(0), a.word(1, Sizes::parse));
-            case "export" -> {
-                VolumeInfo volume = here(a.word(0));
-                archives.export(name(a.word(0)), volume.encrypted(), a.path(1));
-                yield "Exported %s to %s.".formatted(volume.name(), a.word(1));
-            }
-            case "import" -> load(name(a.word(0)), a.path(1), a.has(YES));
-            case "remove" -> remove(a.word(0), a.has(YES));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    static CommandBuilder removeCommand() {
+        return Command.named("remove", "Delete a volume of this node")
+                .alias("rm")
+                .argument("VOLUME", VOLUME_HELP)
+                .option(YES, YES_HELP)
+                .example("db_data --yes");
+    }
+
+    private String export(String name, Path file) throws Exception {
+        VolumeInfo volume = here(name);
+        archives.export(name(name), volume.encrypted(), file);
+        return "Exported %s to %s.".formatted(volume.name(), file);
     }
 
     private Stream<Located> copies() {
@@ -154,20 +168,21 @@ public final class VolumeCommands implements CommandGroup {
     }
 
     private String choose(Arguments a) throws Exception {
-        String instance = a.word(0);
+        String instance = a.text("DEPLOYMENT");
+        String target = a.text("NODE");
         Deployment deployment = pinned.deployed(instance)
                 .filter(Deployment::hasLocalVolume)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "There is no deployment %s with a local volume. See `volume list`.".formatted(instance)));
         NodeReport node = director.nodes().stream()
-                .filter(one -> one.name().equals(a.word(1)) || one.peer().equals(a.word(1)))
+                .filter(one -> one.name().equals(target) || one.peer().equals(target))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException("There is no node %s. See `network nodes`.".formatted(a.word(1))));
+                        new IllegalArgumentException("There is no node %s. See `network nodes`.".formatted(target)));
         if (deployment.replicas() > 1 && !a.has("--replica")) {
             throw new UsageException("%s has several replicas: name one with --replica N.".formatted(instance));
         }
-        int replica = a.number("--replica", 1) - 1;
+        int replica = a.number("--replica") - 1;
         boolean empty = a.has("--empty");
         List<Located> usable = copies().filter(one -> one.copy().key().equals(key(instance)))
                 .filter(one -> one.copy().use() == StateCopy.Use.PRIMARY)
@@ -240,7 +255,7 @@ public final class VolumeCommands implements CommandGroup {
         }
         store.grow(name, bytes);
         awaitListed();
-        return "%s holds %s now.".formatted(name, Sizes.text(bytes));
+        return "Resized %s to %s.".formatted(name, Sizes.text(bytes));
     }
 
     private String load(VolumeName name, Path file, boolean yes) throws Exception {
@@ -282,16 +297,19 @@ public final class VolumeCommands implements CommandGroup {
                 .findFirst();
     }
 
-    String remove(String name, boolean yes) throws Exception {
+    String remove(Arguments a) throws Exception {
+        String name = a.text("VOLUME");
         VolumeInfo volume = here(name);
         requireUnused(name);
         String what = switch (role(name).orElse(Role.RETAINED)) {
             case CURRENT, STANDBY -> "It is the current copy.";
             case STALE -> "Another node has the current copy.";
             case RETAINED -> "No deployment uses it.";
-            case CACHE -> "What the network has saved of it stays.";
+            case CACHE -> "Its snapshots in the network are retained.";
         };
-        confirm(yes, "This would delete %s (%s) from this node. %s".formatted(name, Sizes.text(volume.bytes()), what));
+        confirm(
+                a.has(YES),
+                "This would delete %s (%s) from this node. %s".formatted(name, Sizes.text(volume.bytes()), what));
         store.remove(name);
         Optional<String> key = VolumeName.parse(name).map(VolumeName::key);
         boolean wasLast = key.isPresent()
@@ -307,7 +325,7 @@ public final class VolumeCommands implements CommandGroup {
             states.discard(key.get());
         }
         awaitListed();
-        return name + " is gone, with all that was in it.";
+        return "Deleted volume %s.".formatted(name);
     }
 
     /// So that the next `volume list` shows the change. It is done either way.

@@ -7,28 +7,61 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.Command;
 import network.mycelium.node.command.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What stands after `deploy` says the same as a file.
 class DeploymentWordsTest {
+    private static Arguments arguments(Path directory, String... words) {
+        Command deploy =
+                DeploymentWords.declare(Command.named("deploy", "Deploy")).runs(DeploymentWords::fields);
+        return Arguments.parse(deploy, List.of(words), InputStream.nullInputStream(), directory);
+    }
+
     private static Deployment deployment(String... words) throws IOException {
-        Arguments arguments = Arguments.parse(
-                words,
-                0,
-                1,
-                Set.copyOf(DeploymentWords.FLAGS),
-                Set.copyOf(DeploymentWords.VALUED),
-                InputStream.nullInputStream());
-        return Document.of(DeploymentWords.fields(arguments)).deployment();
+        return Document.of(DeploymentWords.fields(arguments(Path.of(""), words)))
+                .deployment();
+    }
+
+    @Test
+    void standard_names_and_units_mean_the_same_as_the_old_ones() throws IOException {
+        assertThat(deployment(
+                        "--image a --cpus=2 --memory 1.5g --env A=b,c --singleton --strategy Blue-Green".split(" ")))
+                .isEqualTo(deployment(
+                        "--image a --processors 2 --memory 1536 --set A=b,c --once --update blue-green".split(" ")));
+        assertThat(deployment("--vm", "a", "--disk", "2048M")).isEqualTo(deployment("--vm", "a", "--disk", "2"));
+    }
+
+    @Test
+    void an_update_sends_no_defaults() throws IOException {
+        assertThat(DeploymentWords.fields(arguments(Path.of(""), "web", "--replicas", "2")))
+                .isEqualTo(Map.of("name", "web", "replicas", 2L));
+    }
+
+    @Test
+    void the_defaults_in_help_are_those_of_a_new_deployment() throws IOException {
+        Arguments defaults = arguments(Path.of(""));
+        for (String option : List.of("--namespace", "--replicas", "--class", "--update")) {
+            assertThat(deployment("--image", "a", option, defaults.text(option)))
+                    .isEqualTo(deployment("--image", "a"));
+        }
+    }
+
+    @Test
+    void files_are_relative_to_the_caller(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("init.yaml"), "#cloud-config");
+        assertThat(DeploymentWords.fields(arguments(directory, "--vm", "a", "--user-data", "init.yaml")))
+                .containsEntry("machine", Map.of("userData", "#cloud-config"));
     }
 
     @Test
@@ -63,7 +96,7 @@ class DeploymentWordsTest {
                 .hasMessageContaining("--image nginx");
         assertThatThrownBy(() -> deployment("--image", "nginx", "--volume", "/srv"))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContaining("with : between");
+                .hasMessageContaining("expected SOURCE:TARGET");
     }
 
     @Test

@@ -104,7 +104,7 @@ class DirectingTest {
         assertThatThrownBy(() -> directing.scaled("web", 5L))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("waits for oak")
-                .hasMessageContaining("`network rollback containers/web` ends it");
+                .hasMessageContaining("cancel it with `network rollback containers/web`");
         course = "";
         Directive scaled = directing.scaled("web", 5L);
         assertThat(scaled.count()).isEqualTo(5);

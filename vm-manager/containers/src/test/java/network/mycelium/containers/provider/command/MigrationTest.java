@@ -69,9 +69,9 @@ class MigrationTest {
     void what_makes_no_sense_changes_nothing() {
         assertThatThrownBy(() -> migration(false).move("web", "oak")).hasMessage("web runs on oak already.");
         assertThatThrownBy(() -> migration(false).move("web", "yew")).hasMessageContaining("there are: oak, elm");
-        assertThatThrownBy(() -> migration(false).move("shop", "elm")).hasMessageContaining("no virtual machine");
+        assertThatThrownBy(() -> migration(false).move("shop", "elm")).hasMessageContaining("shop is not a VM");
         runs = false;
-        assertThatThrownBy(() -> migration(false).move("web", "elm")).hasMessageContaining("does not run now");
+        assertThatThrownBy(() -> migration(false).move("web", "elm")).hasMessageContaining("is not running");
         assertThat(network.signed).isEmpty();
         assertThat(moves).isEmpty();
     }

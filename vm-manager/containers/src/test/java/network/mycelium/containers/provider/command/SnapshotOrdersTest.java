@@ -48,7 +48,7 @@ class SnapshotOrdersTest {
     @Test
     void one_is_taken_where_the_machine_runs() throws Exception {
         assertThat(orders.take("web", "one").text())
-                .isEqualTo("The snapshot one of web is on oak: 5 MiB. The machine stood still for 30 ms.");
+                .isEqualTo("The snapshot one of web is on oak: 5 MiB. The VM was paused for 30 ms.");
         assertThat(asked).containsExactly("A: web snapshot one");
         assertThatThrownBy(() -> orders.take("web", "large"))
                 .hasMessage("web has no snapshot large: it may take 60 MiB.");
@@ -62,12 +62,12 @@ class SnapshotOrdersTest {
                 .containsExactly(
                         List.of("web", "new", Instant.parse(THEN), 7L, "oak"),
                         List.of("web", "old", Instant.parse(THEN), 7L, "elm"));
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("ash does not tell its snapshots: it is silent");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("ash did not report its snapshots: it is silent");
     }
 
     @Test
     void a_machine_goes_back_only_where_the_snapshot_is() throws Exception {
-        assertThat(orders.restore("web", "new")).isEqualTo("web goes on from new, as it was at " + THEN + ".");
+        assertThat(orders.restore("web", "new")).isEqualTo("web resumed from snapshot new, taken at " + THEN + ".");
         assertThatThrownBy(() -> orders.restore("web", "old"))
                 .hasMessage("The snapshot old is on elm, and web runs on oak; `vm migrate` moves it.");
         assertThatThrownBy(() -> orders.restore("web", "other")).hasMessageContaining("there are: new, old");
@@ -83,7 +83,7 @@ class SnapshotOrdersTest {
     @Test
     void what_makes_no_sense_is_asked_of_nobody() {
         assertThatThrownBy(() -> orders.take("web", "../one")).hasMessageContaining("1 to 63 letters");
-        assertThatThrownBy(() -> orders.take("shop", "one")).hasMessageContaining("shop is no virtual machine");
+        assertThatThrownBy(() -> orders.take("shop", "one")).hasMessageContaining("shop is not a VM");
         assertThatThrownBy(() -> orders.restore("db", "one")).hasMessageContaining("There is no deployment db");
         assertThat(asked).isEmpty();
     }

@@ -88,9 +88,10 @@ class WaitTest {
         replicas.add(Replica.elsewhere("web-2", "B", 1).serving(false));
         running.add(new Running("containers/web", "", "MISSING", "there is no room"));
         assertThatThrownBy(() -> until(directing.directive(document), 3))
-                .hasMessageContaining("After 3 s 1 of 2 replicas serve. oak: there is no room")
+                .hasMessageContaining("Timed out after 3 s: 1 of 2 replicas are ready. oak: there is no room")
                 .hasMessageContaining("`container services web`");
-        assertThat(told.toString(StandardCharsets.UTF_8)).startsWith("  1 of 2 replicas serve. oak: there is no room");
+        assertThat(told.toString(StandardCharsets.UTF_8))
+                .startsWith("  1 of 2 replicas are ready. oak: there is no room");
     }
 
     @Test
@@ -99,13 +100,13 @@ class WaitTest {
         shortfall.add("1 of 2 replicas have no node: each node runs at most one");
         assertThatThrownBy(() -> until(directing.directive(document), 300))
                 .hasMessageStartingWith(
-                        "1 of 2 replicas serve. 1 of 2 replicas have no node: each node runs at most one");
+                        "1 of 2 replicas are ready. 1 of 2 replicas have no node: each node runs at most one");
     }
 
     @Test
     void it_ends_early_when_the_program_keeps_ending() {
         running.add(new Running("containers/web", "", "FAILED", Deployments.CRASH_LOOP + "exit code 1"));
         assertThatThrownBy(() -> until(directing.directive(document), 300))
-                .hasMessageStartingWith("web does not run. oak: the program keeps ending: exit code 1");
+                .hasMessageStartingWith("web is in a crash loop. oak: the program keeps ending: exit code 1");
     }
 }
