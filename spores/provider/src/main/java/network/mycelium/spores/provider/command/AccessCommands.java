@@ -1,7 +1,7 @@
 package network.mycelium.spores.provider.command;
 
-import java.io.PrintStream;
-import java.util.List;
+import static network.mycelium.node.command.ValueType.ACCESS;
+
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -34,7 +34,7 @@ public final class AccessCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile GroupAdmin admin;
 
-    /// @param identity these commands are there as long as it is
+    /// @param identity ties the lifetime of these commands to that service
     @Activate
     public AccessCommands(@Reference NetworkIdentity identity) {}
 
@@ -42,30 +42,30 @@ public final class AccessCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of("access", "", "List the access rules for key prefixes", 0, 0),
-                                Command.of(
-                                                "restrict",
-                                                "PREFIX [--read LEVEL] [--write LEVEL]",
-                                                "Require an access level for the keys with a prefix",
-                                                1,
-                                                1)
-                                        .valued("--read", "--write"),
-                                Command.of("unrestrict", "PREFIX", "Remove the access rule of a prefix", 1, 1)))
-                .allow(Access.READ_ONLY, "access")
-                .usesKey("restrict", "unrestrict")
-                .answers("[prefix, read, write]", "access");
+                        Command.named("access", "List the access rules for key prefixes")
+                                .access(Access.READ_ONLY)
+                                .answers("[prefix, read, write]")
+                                .runs(_ -> list(keys())),
+                        Command.named("restrict", "Require an access level for the keys with a prefix")
+                                .argument("PREFIX", KeyArguments.KEY, "The key prefix to protect")
+                                .option("--read LEVEL", ACCESS.orElse("read-only"), "Lowest access level that may read")
+                                .option(
+                                        "--write LEVEL",
+                                        ACCESS,
+                                        "Lowest access level that may write. Default: standard, or --read if higher")
+                                .usesKey()
+                                .example("billing/ --read full")
+                                .runs(a -> restrict(keys(), a.text("PREFIX"), a)),
+                        Command.named("unrestrict", "Remove the access rule of a prefix")
+                                .argument("PREFIX", "The prefix of the rule")
+                                .usesKey()
+                                .example("billing/")
+                                .runs(a -> unrestrict(keys(), a.text("PREFIX"))))
+                .topic("Access rules");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Coordination keys = NetworkIdentity.needed(coordination);
-        return switch (command) {
-            case "access" -> list(keys);
-            case "restrict" -> restrict(keys, KeyArguments.key(a.word(0)), a);
-            case "unrestrict" -> unrestrict(keys, a.word(0));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private Coordination keys() {
+        return NetworkIdentity.needed(coordination);
     }
 
     private static Object list(Coordination keys) throws CoordinationException {
@@ -84,9 +84,9 @@ public final class AccessCommands implements CommandGroup {
         if (AccessRules.isExempt(Range.prefix(prefix))) {
             throw new UsageException("Every node needs the keys below %s, so no rule applies there.".formatted(prefix));
         }
-        Access read = Access.parse(a.option("--read", Access.READ_ONLY.text()));
+        Access read = a.get("--read", Access.class);
         Access least = read.compareTo(Access.STANDARD) > 0 ? read : Access.STANDARD;
-        Access write = Access.parse(a.option("--write", least.text()));
+        Access write = a.has("--write") ? a.get("--write", Access.class) : least;
         if (read == Access.RESTRICTED || write.compareTo(least) < 0) {
             throw new UsageException("A rule only restricts: reading requires at least read-only, and writing %s."
                     .formatted(least.text()));

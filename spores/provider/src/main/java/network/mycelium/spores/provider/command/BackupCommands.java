@@ -1,5 +1,10 @@
 package network.mycelium.spores.provider.command;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.duration;
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,13 +33,13 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `spore:` files about the primary spore.
+/// `spore:` commands that read or write files: backups and operation histories.
 @Component
 public final class BackupCommands implements CommandGroup {
     private static final int MOST_CLIENTS = 100;
     private static final int MOST_NAMED = 20;
-    /// For each call of a history: of one that was given up early, a checker learns nothing.
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /// Long, because a checker learns nothing from a request that timed out.
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
 
     private final SavedKeys saved;
 
@@ -45,7 +50,7 @@ public final class BackupCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile GroupAdmin admin;
 
-    /// @param identity these commands are there as long as it is
+    /// @param identity ties the lifetime of these commands to that service
     @Activate
     public BackupCommands(@Reference NetworkIdentity identity, BundleContext context) {
         this(SavedKeys.of(context));
@@ -59,38 +64,49 @@ public final class BackupCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of("backup", "FILE", "Write all keys that last to a file", 1, 1),
-                                Command.of("restore", "FILE [--merge] [--yes]", "Make the keys those of a backup", 1, 1)
-                                        .flags("--merge", "--yes"),
-                                Command.of(
-                                                "history",
-                                                "FILE [--clients N] [--keys N] [--seconds N]",
-                                                "Read and write at random, and record it for a checker",
-                                                1,
-                                                1)
-                                        .valued("--clients", "--keys", "--seconds")))
-                .usesKey("restore", "history")
-                .localOnly("backup");
+                        Command.named("backup", "Write all persistent keys to a file")
+                                .argument("FILE", PATH, "The backup file to write")
+                                .example("keys.backup")
+                                .runs(a -> backup(keys(), a.file("FILE"))),
+                        Command.named("restore", "Replace the keys with those of a backup")
+                                .details("Keys that would be lost are listed first, and saved on this node.")
+                                .argument("FILE", PATH, "A file from `spore backup`")
+                                .option("--merge", "Keep the keys that are not in the backup")
+                                .option("--yes", Confirmation.YES_HELP)
+                                .usesKey()
+                                .example("keys.backup --merge")
+                                .runs((a, out) -> restore(keys(), a.file("FILE"), a, out)),
+                        Command.named(
+                                        "history",
+                                        "Run random reads and writes, and record them for a linearizability checker")
+                                .argument("FILE", PATH, "The file to write, with one JSON object per line")
+                                .option(
+                                        "--clients N",
+                                        integer(0).orElse(5),
+                                        "Number of concurrent clients, capped at " + MOST_CLIENTS)
+                                .option(
+                                        "--keys N",
+                                        integer(0).orElse(3),
+                                        "Number of keys under history/, capped at " + MOST_CLIENTS)
+                                .option(
+                                        "--duration|--seconds DURATION",
+                                        duration(SECONDS).orElse("10s"),
+                                        "How long to run")
+                                .usesKey()
+                                .example("history.json --duration 1m")
+                                .runs(a -> history(keys(), a.file("FILE"), a)))
+                .topic("Backups and recovery");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Coordination keys = NetworkIdentity.needed(coordination);
-        Path file = a.path(0);
-        return switch (command) {
-            case "backup" -> backup(keys, file);
-            case "restore" -> restore(keys, file, a, out);
-            case "history" -> history(keys, file, a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private Coordination keys() {
+        return NetworkIdentity.needed(coordination);
     }
 
     private static Object backup(Coordination keys, Path file)
             throws CoordinationException, InterruptedException, IOException {
         Backup backup = Backup.take(keys);
         backup.write(file);
-        return "%d keys of the revision %d are in %s.".formatted(backup.ordinaryKeys(), backup.revision(), file);
+        return "Wrote %d keys of revision %d to %s.".formatted(backup.ordinaryKeys(), backup.revision(), file);
     }
 
     private Object restore(Coordination keys, Path file, Arguments a, PrintStream out)
@@ -137,13 +153,13 @@ public final class BackupCommands implements CommandGroup {
 
     private static Object history(Coordination keys, Path file, Arguments a)
             throws CoordinationException, InterruptedException, IOException {
-        int clients = Math.clamp(a.number("--clients", 5), 1, MOST_CLIENTS);
+        int clients = Math.clamp(a.number("--clients"), 1, MOST_CLIENTS);
         try (BufferedWriter lines = Files.newBufferedWriter(file)) {
             History.run(
-                    keys.within(PATIENCE),
+                    keys.within(REQUEST_TIMEOUT),
                     clients,
-                    Math.clamp(a.number("--keys", 3), 1, MOST_CLIENTS),
-                    Duration.ofSeconds(a.number("--seconds", 10)),
+                    Math.clamp(a.number("--keys"), 1, MOST_CLIENTS),
+                    a.duration("--duration"),
                     line -> {
                         try {
                             lines.write(line + "\n");
@@ -152,6 +168,6 @@ public final class BackupCommands implements CommandGroup {
                         }
                     });
         }
-        return "What %d clients asked and were told is in %s.".formatted(clients, file);
+        return "Wrote the history of %d clients to %s.".formatted(clients, file);
     }
 }

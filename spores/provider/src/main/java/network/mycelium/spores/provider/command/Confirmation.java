@@ -8,6 +8,8 @@ import network.mycelium.node.command.CommandException;
 
 /// Asks before a step that loses something.
 final class Confirmation {
+    static final String YES_HELP = "Do not ask for confirmation";
+
     private Confirmation() {}
 
     /// Shows what will happen, and returns if the caller agrees or has given `--yes`.

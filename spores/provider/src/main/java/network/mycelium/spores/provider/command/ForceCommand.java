@@ -1,7 +1,6 @@
 package network.mycelium.spores.provider.command;
 
 import java.io.PrintStream;
-import java.util.List;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -15,7 +14,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `spore:` an operator's word about the group itself.
+/// `spore:force` recovers the Raft group after it has lost its majority.
 @Component
 public final class ForceCommand implements CommandGroup {
     // Only while the node is in a network.
@@ -26,18 +25,19 @@ public final class ForceCommand implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(Command.of(
+                        Command.named(
                                         "force",
-                                        "[--empty] [--yes]",
-                                        "Begin a new group from the survivors, after the majority is lost for good",
-                                        0,
-                                        0)
-                                .flags("--empty", "--yes")))
-                .usesKey("force");
+                                        "Start a new Raft group from the survivors after a permanent loss of quorum")
+                                .alias("force-new-cluster")
+                                .option("--empty", "Start without keys if no reachable node has data")
+                                .option("--yes", Confirmation.YES_HELP)
+                                .usesKey()
+                                .example("--yes")
+                                .runs(this::force))
+                .topic("Backups and recovery");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
+    private Object force(Arguments a, PrintStream out) throws Exception {
         PrimarySpore here = NetworkIdentity.needed(spore);
         ForcePlan plan = here.plan();
         if (plan.isEmpty() && !a.has("--empty")) {

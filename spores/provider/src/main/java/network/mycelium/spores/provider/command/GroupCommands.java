@@ -1,6 +1,5 @@
 package network.mycelium.spores.provider.command;
 
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -26,10 +24,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `spore:` where the network's facts are kept, and who keeps them.
+/// `spore:` commands on the state of all spores and on Raft leadership.
 @Component
 public final class GroupCommands implements CommandGroup {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final NetworkIdentity identity;
     private final List<SporeSource> sources = new CopyOnWriteArrayList<>();
@@ -56,25 +54,25 @@ public final class GroupCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of("status", "", "What this node knows of each kind of spore", 0, 0),
-                                Command.of(
-                                        "why", "NAME", "What is said of a node, a service or a key, and by whom", 1, 1),
-                                Command.of("transfer", "[NODE]", "Let another member lead", 0, 1)))
-                .allow(Access.READ_ONLY, "status", "why")
-                .usesKey("transfer")
-                .answers("[spore, authority:integer, state, age seconds:integer?]", "status")
-                .answers("[spore, says, age seconds:integer, counts:flag]", "why");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "status" -> status();
-            case "why" -> why(a.word(0), a.access());
-            case "transfer" -> transfer(a.word(0, ""));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                        Command.named("status", "Show the state of each kind of spore")
+                                .access(Access.READ_ONLY)
+                                .answers("[spore, authority:integer, state, age seconds:integer?]")
+                                .runs(_ -> status()),
+                        Command.named("why", "Show what each spore reports about a name")
+                                .alias("explain")
+                                .argument("NAME", "A node, service, key or lock")
+                                .access(Access.READ_ONLY)
+                                .answers("[spore, says, age seconds:integer, counts:flag]")
+                                .example("birch")
+                                .runs(a -> why(a.text("NAME"), a.access())),
+                        Command.named("transfer", "Transfer Raft leadership to another voter")
+                                .alias("transfer-leader")
+                                .topic("Members")
+                                .argument("[NODE]", "The new leader. Default: the leader chooses")
+                                .usesKey()
+                                .example("birch")
+                                .runs(a -> transfer(a.option("NODE", ""))))
+                .topic("Status");
     }
 
     @Override
@@ -115,7 +113,7 @@ public final class GroupCommands implements CommandGroup {
                                 said.age().toSeconds(),
                                 table.rows().isEmpty())));
         if (table.rows().isEmpty()) {
-            throw new IllegalArgumentException("No spore that this node reaches knows of " + name + ".");
+            throw new IllegalArgumentException("No reachable spore has a record of " + name + ".");
         }
         return table;
     }
@@ -127,17 +125,17 @@ public final class GroupCommands implements CommandGroup {
     private Object transfer(String node) throws CoordinationException {
         String to = node.isEmpty() ? "" : identity.named(node).peer().toString();
         GroupAdmin group = NetworkIdentity.needed(admin);
-        String before = group.state(PATIENCE).leader();
-        group.transfer(to, PATIENCE);
+        String before = group.state(TIMEOUT).leader();
+        group.transfer(to, TIMEOUT);
         Optional<String> now = successor(group, before);
         return now.map(leader -> node(leader) + " leads.")
-                .orElse("The leader was asked, and leads still: `spore members` shows who does.");
+                .orElse("The transfer was requested, but the leader has not changed. See `spore members`.");
     }
 
     private static Optional<String> successor(GroupAdmin group, String before) throws CoordinationException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
-            String now = group.state(PATIENCE).leader();
+            String now = group.state(TIMEOUT).leader();
             if (!now.isEmpty() && !now.equals(before)) {
                 return Optional.of(now);
             }

@@ -1,10 +1,11 @@
 package network.mycelium.spores.provider.command;
 
-import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.core.store.Election;
@@ -12,7 +13,8 @@ import network.mycelium.spores.core.store.SystemKeys;
 
 /// Parses what the commands on keys have in common.
 final class KeyArguments {
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})([smhd]?)");
+    static final ValueType KEY = parsedBy(KeyArguments::key);
+    static final ValueType REVISION = integer(0, Long.MAX_VALUE);
 
     private KeyArguments() {}
 
@@ -25,38 +27,8 @@ final class KeyArguments {
     }
 
     static Range range(Arguments a) {
-        String key = key(a.word(0));
+        String key = a.text("KEY");
         return a.has("--prefix") ? Range.prefix(key) : Range.of(key);
-    }
-
-    static long revision(Arguments a, String option) {
-        String text = a.option(option, "");
-        if (!text.matches("[0-9]{1,18}")) {
-            throw new UsageException(option + " needs a revision, not " + text + ".");
-        }
-        return Long.parseLong(text);
-    }
-
-    static int atLeast(Arguments a, String option, int least, int otherwise) {
-        int number = a.number(option, otherwise);
-        if (number < least) {
-            throw new UsageException("%s must be at least %d.".formatted(option, least));
-        }
-        return number;
-    }
-
-    static Duration timeToLive(String text) {
-        Matcher duration = DURATION.matcher(text);
-        if (!duration.matches()) {
-            throw new UsageException("Invalid time to live \"%s\": expected 30s, 10m, 2h or 7d.".formatted(text));
-        }
-        long count = Long.parseLong(duration.group(1));
-        return switch (duration.group(2)) {
-            case "m" -> Duration.ofMinutes(count);
-            case "h" -> Duration.ofHours(count);
-            case "d" -> Duration.ofDays(count);
-            default -> Duration.ofSeconds(count);
-        };
     }
 
     /// Whether a key only mirrors a place in a lock's queue. Commands show those as locks.

@@ -1,5 +1,7 @@
 package network.mycelium.spores.provider.command;
 
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -43,14 +45,14 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `spore:` commands that read keys of the primary spore.
 @Component
 public final class KeyCommands implements CommandGroup {
-    private static final int DEFAULT_LIMIT = 1_000;
+
     private static final Duration POLL = Duration.ofSeconds(30);
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Coordination coordination;
 
-    /// @param identity these commands are there as long as it is
+    /// @param identity ties the lifetime of these commands to that service
     @Activate
     public KeyCommands(@Reference NetworkIdentity identity) {}
 
@@ -58,38 +60,38 @@ public final class KeyCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of(
-                                                "get",
-                                                "KEY [--prefix] [--stale] [--limit N] [--after KEY] [--raw] [--base64]",
-                                                "Read a key, or all keys with a prefix",
-                                                1,
-                                                1)
-                                        .with(
-                                                List.of("--prefix", "--stale", "--raw", "--base64"),
-                                                List.of("--limit", "--after")),
-                                Command.of(
-                                                "watch",
-                                                "KEY [--prefix] [--after REVISION] [--count N]",
-                                                "Print changes as they happen",
-                                                1,
-                                                1)
-                                        .with(List.of("--prefix"), List.of("--after", "--count"))))
-                .allow(Access.READ_ONLY, "get", "watch")
-                .answers(
-                        "[key, value, created:integer, modified:integer, session:integer, age seconds:integer?,"
-                                + " expires:time?, more:flag]",
-                        "get");
+                        Command.named("get", "Read a key, or all keys with a prefix")
+                                .argument("KEY", KeyArguments.KEY, "The key or prefix")
+                                .option("--prefix", "Read all keys that begin with KEY")
+                                .option(
+                                        "--stale",
+                                        "Read from the nearest member, also without a leader; data may be outdated")
+                                .option("--limit N", integer(1).orElse(1000), "Maximum number of keys")
+                                .option("--after KEY", "Continue a --prefix listing after this key")
+                                .option("--raw", "Print only the bytes of the value")
+                                .option("--base64", "Print values in Base64")
+                                .access(Access.READ_ONLY)
+                                .answers(
+                                        "[key, value, created:integer, modified:integer, session:integer, age seconds:integer?,"
+                                                + " expires:time?, more:flag]")
+                                .example("app/ --prefix")
+                                .runs((a, out) -> get(keys(), a, out)),
+                        Command.named("watch", "Print the changes of a key as they happen")
+                                .argument("KEY", KeyArguments.KEY, "The key or prefix")
+                                .option("--prefix", "Watch all keys that begin with KEY")
+                                .option(
+                                        "--after REVISION",
+                                        KeyArguments.REVISION,
+                                        "Start after this revision. Default: the current one")
+                                .option("--count N", integer(0), "Exit after this many changes. Default: no limit")
+                                .access(Access.READ_ONLY)
+                                .example("app/ --prefix --count 10")
+                                .runs((a, out) -> watch(keys(), a, out)))
+                .topic("Keys");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Coordination keys = NetworkIdentity.needed(coordination);
-        return switch (command) {
-            case "get" -> get(keys, a, out);
-            case "watch" -> watch(keys, a, out);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private Coordination keys() {
+        return NetworkIdentity.needed(coordination);
     }
 
     private static Object get(Coordination keys, Arguments a, PrintStream out)
@@ -105,12 +107,12 @@ public final class KeyCommands implements CommandGroup {
         if (a.has("--after") && next.compareTo(range.from()) > 0) {
             range = new Range(next, range.to());
         }
-        int limit = KeyArguments.atLeast(a, "--limit", 1, DEFAULT_LIMIT);
+        int limit = a.number("--limit");
         new CallerRights(keys, a.access()).read(range, a.has("--stale"));
         var pages = new Pages(keys, a.has("--stale"));
         View view = pages.read(range, limit, key -> !KeyArguments.isLock(key));
         if (view.keys().isEmpty() && !a.has("--prefix")) {
-            throw new IllegalArgumentException("There is no key " + a.word(0) + ".");
+            throw new IllegalArgumentException("There is no key " + a.text("KEY") + ".");
         }
         if (a.has("--raw")) {
             // The command's own stream would replace what is not text.
@@ -158,14 +160,12 @@ public final class KeyCommands implements CommandGroup {
 
     private static Object watch(Coordination keys, Arguments a, PrintStream out) throws CoordinationException {
         Range range = KeyArguments.range(a);
-        long left = a.has("--count") ? KeyArguments.atLeast(a, "--count", 0, 0) : Long.MAX_VALUE;
+        long left = a.has("--count") ? a.number("--count") : Long.MAX_VALUE;
         var rights = new CallerRights(keys, a.access());
         rights.read(range, true);
         Watch watch = keys.watch(
                 range,
-                a.has("--after")
-                        ? KeyArguments.revision(a, "--after")
-                        : keys.read(range, 0).revision());
+                a.has("--after") ? a.longNumber("--after") : keys.read(range, 0).revision());
         while (left > 0) {
             List<Event> events = watch.next(POLL).stream()
                     .filter(event -> !Election.isMirror(event.key()))

@@ -1,6 +1,9 @@
 package network.mycelium.spores.provider.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.TEXT;
+import static network.mycelium.node.command.ValueType.duration;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +12,6 @@ import java.io.PrintStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import network.mycelium.identity.NetworkIdentity;
@@ -48,7 +50,7 @@ public final class LockCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Coordination coordination;
 
-    /// @param identity these commands are there as long as it is
+    /// @param identity ties the lifetime of these commands to that service
     @Activate
     public LockCommands(@Reference NetworkIdentity identity) {}
 
@@ -56,28 +58,36 @@ public final class LockCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of(
-                                                "lock",
-                                                "NAME [--value TEXT] [--wait SECONDS] [--heartbeat] [-- COMMAND...]",
-                                                "Hold a lock until this command is ended, or while a program runs",
-                                                1,
-                                                Integer.MAX_VALUE)
-                                        .with(List.of("--heartbeat"), List.of("--value", "--wait")),
-                                Command.of("locks", "[PREFIX]", "List who holds a lock or waits for one", 0, 1)))
-                .allow(Access.STANDARD, "lock")
-                .allow(Access.READ_ONLY, "locks")
-                .answers("[lock, state, token:integer, session:integer, value]", "locks");
+                        Command.named("lock", "Hold a lock until interrupted, or while a program runs")
+                                .argument("NAME", KeyArguments.KEY, "The lock's name")
+                                .argument(
+                                        "[-- COMMAND...]",
+                                        "A program that `mycelium` runs on your host while it holds the lock")
+                                .option(
+                                        "--value TEXT",
+                                        TEXT.orElse("a command"),
+                                        "Text that `spore locks` shows for this holder")
+                                .option(
+                                        "--wait DURATION",
+                                        duration(SECONDS).orElse("60s"),
+                                        "How long to wait for the lock")
+                                .option(
+                                        "--heartbeat",
+                                        "Print the fencing token and lease time each second, until standard input ends")
+                                .access(Access.STANDARD)
+                                .example("nightly --wait 5m -- ./backup.sh")
+                                .runs((a, out) -> lock(caller(a), a, out)),
+                        Command.named("locks", "List the holders and waiters of locks")
+                                .argument("[PREFIX]", "List only locks whose name begins with this")
+                                .access(Access.READ_ONLY)
+                                .answers("[lock, state, token:integer, session:integer, value]")
+                                .example("jobs/")
+                                .runs(a -> locks(caller(a), a.option("PREFIX", ""))))
+                .topic("Locks");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        var caller = new CallerRights(NetworkIdentity.needed(coordination), a.access());
-        return switch (command) {
-            case "lock" -> lock(caller, a, out);
-            case "locks" -> locks(caller, a.word(0, ""));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private CallerRights caller(Arguments a) {
+        return new CallerRights(NetworkIdentity.needed(coordination), a.access());
     }
 
     private static Object locks(CallerRights caller, String prefix) throws CoordinationException {
@@ -102,13 +112,13 @@ public final class LockCommands implements CommandGroup {
     /// The caller has the lock as long as it does not end this command, and its node is not cut off.
     private static Object lock(CallerRights caller, Arguments a, PrintStream out)
             throws CoordinationException, InterruptedException {
-        if (a.words().size() > 1) {
+        if (a.has("COMMAND")) {
             throw new UsageException("A node does not run programs for its callers. Run"
                     + " `mycelium spore lock NAME -- COMMAND` on the host where the program should run.");
         }
-        String name = KeyArguments.key(a.word(0));
-        Duration wait = Duration.ofSeconds(KeyArguments.atLeast(a, "--wait", 0, 60));
-        byte[] value = a.option("--value", "a command").getBytes(UTF_8);
+        String name = a.text("NAME");
+        Duration wait = a.duration("--wait");
+        byte[] value = a.text("--value").getBytes(UTF_8);
         caller.run(new Election(name).join(1, value));
         try (Session session = caller.keys().open(LIFE)) {
             Lock lock = session.lock(name, value, wait);
@@ -120,7 +130,7 @@ public final class LockCommands implements CommandGroup {
                 out.println(
                         a.has("--json")
                                 ? Json.write(Map.of("lock", name, "token", lock.token()))
-                                : "%s is held, with the token %d. End this command to give it back."
+                                : "%s is held, with the token %d. Interrupt this command to release it."
                                         .formatted(name, lock.token()));
                 var ended = new CountDownLatch(1);
                 session.ended().thenRun(ended::countDown);

@@ -60,14 +60,26 @@ public final class MemberCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of("members", "", "List the members of the group, with their progress", 0, 0),
-                                Command.of("remove-member", "NODE [--yes]", "Keep a node out of the group", 1, 1)
-                                        .flags("--yes"),
-                                Command.of("allow-member", "NODE", "Let a removed node join the group again", 1, 1)))
-                .allow(Access.READ_ONLY, "members")
-                .usesKey("remove-member", "allow-member")
-                .answers("[node, peer, role, term:integer, index:integer?, lag:integer?, state]", "members");
+                        Command.named("members", "List the members of the Raft group, with their progress")
+                                .access(Access.READ_ONLY)
+                                .answers("[node, peer, role, term:integer, index:integer?, lag:integer?, state]")
+                                .runs(_ -> members(keys())),
+                        Command.named("remove-member", "Remove a node from the Raft group and keep it out")
+                                .argument("NODE", "The node's name or peer ID")
+                                .option("--yes", "Do not ask for confirmation if fewer than three voters remain")
+                                .usesKey()
+                                .example("birch")
+                                .runs((a, out) -> remove(keys(), a, out)),
+                        Command.named("allow-member", "Allow a removed node to join the Raft group again")
+                                .argument("NODE", "The node's name or peer ID")
+                                .usesKey()
+                                .example("birch")
+                                .runs(a -> allow(keys(), a.text("NODE"))))
+                .topic("Members");
+    }
+
+    private Coordination keys() {
+        return NetworkIdentity.needed(coordination);
     }
 
     @Override
@@ -75,17 +87,6 @@ public final class MemberCommands implements CommandGroup {
         return kind.equals("NODE")
                 ? identity.members().stream().map(Member::name).toList()
                 : List.of();
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Coordination keys = NetworkIdentity.needed(coordination);
-        return switch (command) {
-            case "members" -> members(keys);
-            case "remove-member" -> remove(keys, a, out);
-            case "allow-member" -> allow(keys, a.word(0));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
     }
 
     private String node(String peer) {
@@ -126,7 +127,7 @@ public final class MemberCommands implements CommandGroup {
 
     private Object remove(Coordination keys, Arguments a, PrintStream out)
             throws CoordinationException, IOException, CommandException {
-        Member node = identity.named(a.word(0));
+        Member node = identity.named(a.text("NODE"));
         String peer = node.peer().toString();
         GroupState state = NetworkIdentity.needed(admin).state(TIMEOUT);
         state.requireUpgraded("removing a member");

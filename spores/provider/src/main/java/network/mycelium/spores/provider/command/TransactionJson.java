@@ -1,11 +1,14 @@
 package network.mycelium.spores.provider.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.temporal.ChronoUnit.SECONDS;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mycelium.node.command.Durations;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.spores.Coordination;
@@ -48,6 +51,14 @@ record TransactionJson(Coordination keys) {
         return new Transaction(conditions, operations(parts, "then"), operations(parts, "else"));
     }
 
+    private static Duration timeToLive(String text) {
+        try {
+            return Durations.parse(text, SECONDS);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("\"ttl\": " + e.getMessage(), e);
+        }
+    }
+
     private static List<Map<?, ?>> items(Map<?, ?> parts, String name) {
         if (!parts.containsKey(name)) {
             return List.of();
@@ -86,7 +97,7 @@ record TransactionJson(Coordination keys) {
                     && item.get("value") instanceof String value) {
                 operations.add(Put.text(KeyArguments.key(key), value));
                 if (item.get("ttl") instanceof String ttl) {
-                    operations.add(keys.expiry(key, KeyArguments.timeToLive(ttl)));
+                    operations.add(keys.expiry(key, timeToLive(ttl)));
                 }
             } else {
                 throw new UsageException(

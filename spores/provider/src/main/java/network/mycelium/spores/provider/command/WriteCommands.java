@@ -1,9 +1,11 @@
 package network.mycelium.spores.provider.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.duration;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -48,7 +50,7 @@ public final class WriteCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Coordination coordination;
 
-    /// @param identity these commands are there as long as it is
+    /// @param identity ties the lifetime of these commands to that service
     @Activate
     public WriteCommands(@Reference NetworkIdentity identity) {}
 
@@ -56,37 +58,43 @@ public final class WriteCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(
-                                Command.of(
-                                                "put",
-                                                "KEY [DATA] [--file FILE] [--stdin] [--base64]"
-                                                        + " [--if REVISION] [--ttl DURATION]",
-                                                "Set a key to an argument, a file or the standard input",
-                                                1,
-                                                2)
-                                        .with(List.of("--stdin", "--base64"), List.of("--file", "--if", "--ttl")),
-                                Command.of("delete", "KEY [--prefix]", "Delete a key, or all keys with a prefix", 1, 1)
-                                        .flags("--prefix"),
-                                Command.of(
-                                                "txn",
-                                                "[DATA] [--file FILE] [--stdin]",
-                                                "Run a transaction that is written in JSON",
-                                                0,
-                                                1)
-                                        .with(List.of("--stdin"), List.of("--file"))))
-                .allow(Access.STANDARD, "put", "delete", "txn")
-                .answers("{succeeded:flag, revision:integer, ...}", "txn");
+                        Command.named("put", "Set the value of a key")
+                                .argument("KEY", KeyArguments.KEY, "The key to set")
+                                .argument("[DATA]", "The value")
+                                .option("--file FILE", PATH, "Read the value from a file")
+                                .option("--stdin", "Read the value from standard input")
+                                .option("--base64", "Decode the value from Base64")
+                                .option(
+                                        "--if REVISION",
+                                        KeyArguments.REVISION,
+                                        "Set it only if it was last modified at this revision; 0 if it must not exist")
+                                .option(
+                                        "--ttl DURATION",
+                                        duration(SECONDS),
+                                        "Delete the key after this time. Default: never")
+                                .access(Access.STANDARD)
+                                .example("app/mode active --ttl 1h30m")
+                                .runs(a -> put(caller(a), a)),
+                        Command.named("delete", "Delete a key, or all keys with a prefix")
+                                .alias("del")
+                                .argument("KEY", KeyArguments.KEY, "The key or prefix")
+                                .option("--prefix", "Delete all keys that begin with KEY")
+                                .access(Access.STANDARD)
+                                .example("app/ --prefix")
+                                .runs(a -> delete(caller(a), KeyArguments.range(a))),
+                        Command.named("txn", "Run a compare-and-swap transaction")
+                                .argument("[DATA]", "A JSON object with the lists \"if\", \"then\" and \"else\"")
+                                .option("--file FILE", PATH, "Read the transaction from a file")
+                                .option("--stdin", "Read the transaction from standard input")
+                                .access(Access.STANDARD)
+                                .answers("{succeeded:flag, revision:integer, ...}")
+                                .example("'{\"if\":[{\"key\":\"a\",\"value\":\"1\"}],\"then\":[{\"delete\":\"a\"}]}'")
+                                .runs(a -> transaction(caller(a), a)))
+                .topic("Keys");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        var caller = new CallerRights(NetworkIdentity.needed(coordination), a.access());
-        return switch (command) {
-            case "put" -> put(caller, a);
-            case "delete" -> delete(caller, KeyArguments.range(a));
-            case "txn" -> transaction(caller, a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private CallerRights caller(Arguments a) {
+        return new CallerRights(NetworkIdentity.needed(coordination), a.access());
     }
 
     private static Outcome commit(CallerRights caller, Transaction transaction) throws CoordinationException {
@@ -94,33 +102,30 @@ public final class WriteCommands implements CommandGroup {
         return caller.keys().commit(transaction);
     }
 
-    /// @param position of the argument that may hold it
-    private static byte[] data(Arguments a, int position, int limit) throws IOException {
-        boolean given = a.words().size() > position;
+    private static byte[] data(Arguments a, int limit) throws IOException {
+        boolean given = a.has("DATA");
         if (Stream.of(given, a.has("--file"), a.has("--stdin"))
                         .filter(source -> source)
                         .count()
                 != 1) {
             throw new UsageException("Give exactly one of DATA, --file FILE and --stdin.");
         }
-        return given ? a.word(position).getBytes(UTF_8) : a.contentOf(a.option("--file", "-"), limit);
+        return given ? a.text("DATA").getBytes(UTF_8) : a.contentOf(a.option("--file", "-"), limit);
     }
 
     private static Object put(CallerRights caller, Arguments a) throws CoordinationException, IOException {
-        String key = KeyArguments.key(a.word(0));
+        String key = a.text("KEY");
         int limit = Store.Limits.DEFAULT.valueBytes();
-        byte[] value = a.has("--base64") ? decode(data(a, 1, 2 * limit)) : data(a, 1, limit);
-        List<Condition> conditions =
-                a.has("--if") ? List.of(new Unchanged(key, KeyArguments.revision(a, "--if"))) : List.of();
+        byte[] value = a.has("--base64") ? decode(data(a, 2 * limit)) : data(a, limit);
+        List<Condition> conditions = a.has("--if") ? List.of(new Unchanged(key, a.longNumber("--if"))) : List.of();
         List<Operation> operations = new ArrayList<>(List.of(new Put(key, value, false)));
         if (a.has("--ttl")) {
-            operations.add(caller.keys().expiry(key, KeyArguments.timeToLive(a.option("--ttl", ""))));
+            operations.add(caller.keys().expiry(key, a.duration("--ttl")));
         }
         Outcome outcome = commit(caller, new Transaction(conditions, operations, List.of()));
         if (!outcome.held()) {
-            throw new IllegalStateException(
-                    "%s was changed, and is not of the revision %s any more: `spore get` shows it."
-                            .formatted(key, a.option("--if", "")));
+            throw new IllegalStateException("%s was changed and is no longer at revision %s. See `spore get`."
+                    .formatted(key, a.option("--if", "")));
         }
         return a.has("--if") ? "%s is set.".formatted(key) : Table.single(Map.of("revision", outcome.revision()));
     }
@@ -151,8 +156,7 @@ public final class WriteCommands implements CommandGroup {
     }
 
     private static Object transaction(CallerRights caller, Arguments a) throws CoordinationException, IOException {
-        Transaction transaction =
-                new TransactionJson(caller.keys()).parse(new String(data(a, 0, MAX_TRANSACTION), UTF_8));
+        Transaction transaction = new TransactionJson(caller.keys()).parse(new String(data(a, MAX_TRANSACTION), UTF_8));
         Outcome outcome = commit(caller, transaction);
         if (!outcome.held() && transaction.otherwise().isEmpty()) {
             throw new IllegalStateException("A condition does not hold, so nothing was changed.");

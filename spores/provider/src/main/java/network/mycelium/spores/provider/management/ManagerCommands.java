@@ -1,13 +1,10 @@
 package network.mycelium.spores.provider.management;
 
-import java.io.PrintStream;
-import java.util.List;
 import java.util.Map;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -19,7 +16,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `spore:managers`: who looks after the network, and what he says.
+/// `spore:managers` lists the network's elected managers.
 @Component(service = CommandGroup.class)
 public final class ManagerCommands implements CommandGroup {
     private final NetworkIdentity identity;
@@ -37,13 +34,14 @@ public final class ManagerCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(Command.of("managers", "", "Who looks after the network, and what they say", 0, 0)))
-                .allow(Access.READ_ONLY, "managers")
-                .answers("[manager, node, says]", "managers");
+                        Command.named("managers", "List the network's elected managers and their reports")
+                                .access(Access.READ_ONLY)
+                                .answers("[manager, node, says]")
+                                .runs(_ -> list()))
+                .topic("Status");
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) {
+    private Table list() {
         Map<Office, Holder> holders = NetworkIdentity.needed(managers).holders();
         Table table = Table.of("manager", "node", "says");
         holders.forEach((office, holder) -> table.row(office.text(), name(holder.peer()), holder.says()));

@@ -1,6 +1,7 @@
 package network.mycelium.spores.provider.seed;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.LOCATION;
+
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +17,15 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `spore:seed` shows and says where the network keeps its seed spores.
+/// `spore:seed` lists and changes the locations of the network's seed spores.
 @Component(service = CommandGroup.class)
 public final class SeedCommands implements CommandGroup {
-    private static final String USAGE = "[add FILE-OR-URL [--first] [--shared] | remove FILE-OR-URL]";
+    private static final String PLACE = "FILE-OR-URL";
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -41,34 +41,41 @@ public final class SeedCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(Command.of("seed", USAGE, "Where signed addresses of members are kept", 0, 2)
-                                .flags("--first", "--shared")))
-                .usesKey("seed")
-                .localOnly("seed");
+                        Command.named("seed", "List, add or remove the locations of seed spores")
+                                .details(
+                                        "A seed spore is a signed list of member addresses, with which nodes find the network.")
+                                .subcommand(Command.named("add", "Add a location")
+                                        .argument(PLACE, LOCATION, "A file, or an HTTP or HTTPS URL")
+                                        .option("--first", "Try this location before the others")
+                                        .option(
+                                                "--shared",
+                                                "Declare that all nodes see the same file, as on a network file system")
+                                        .example("https://example.org/home.spore --first")
+                                        .runs(a -> change(a, true)))
+                                .subcommand(Command.named("remove", "Remove a location")
+                                        .alias("rm")
+                                        .argument(PLACE, LOCATION, "The location, as `spore seed` lists it")
+                                        .option("--shared", "Optional: a shared location is removed with or without it")
+                                        .example("https://example.org/home.spore")
+                                        .runs(a -> change(a, false)))
+                                .usesKey()
+                                .localOnly()
+                                .runs(_ -> table(NetworkIdentity.needed(seeds))))
+                .topic("Backups and recovery");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
+    private String change(Arguments a, boolean add) throws Exception {
         SeedSpores all = NetworkIdentity.needed(seeds);
-        if (a.words().isEmpty()) {
-            return table(all);
-        }
-        URI place = SeedSpores.place(a.location(a.word(1)));
+        URI place = SeedSpores.place(a.location(a.text(PLACE)));
         List<URI> places = new ArrayList<>(all.places());
         boolean known = places.removeIf(one -> one.equals(place) || one.equals(SeedSpores.shared(place)));
-        switch (a.word(0)) {
-            case "add" ->
-                places.add(a.has("--first") ? 0 : places.size(), a.has("--shared") ? SeedSpores.shared(place) : place);
-            case "remove" -> {
-                if (!known) {
-                    throw new IllegalArgumentException(
-                            "No seed spore is kept at %s; `spore seed` shows where.".formatted(place));
-                }
-            }
-            default -> throw new UsageException("spore seed " + USAGE);
+        if (add) {
+            places.add(a.has("--first") ? 0 : places.size(), a.has("--shared") ? SeedSpores.shared(place) : place);
+        } else if (!known) {
+            throw new IllegalArgumentException("No seed spore is kept at %s. See `spore seed`.".formatted(place));
         }
-        Statement said = all.keepAt(places);
-        return NetworkIdentity.needed(statements).told(said.kind(), said.key());
+        Statement signed = all.keepAt(places);
+        return NetworkIdentity.needed(statements).told(signed.kind(), signed.key());
     }
 
     private Table table(SeedSpores all) {

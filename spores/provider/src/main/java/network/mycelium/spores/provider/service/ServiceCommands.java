@@ -1,6 +1,5 @@
 package network.mycelium.spores.provider.service;
 
-import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -23,10 +22,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `spore:services`: what members offer each other.
+/// `spore:services` lists the services that nodes offer each other.
 @Component
 public final class ServiceCommands implements CommandGroup {
-    private static final String SERVICES = "services";
 
     private final NetworkIdentity identity;
 
@@ -43,18 +41,20 @@ public final class ServiceCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "spore",
-                        List.of(Command.of(SERVICES, "[SERVICE]", "What members offer each other, and where", 0, 1)))
-                .allow(Access.READ_ONLY, SERVICES)
-                .answers(
-                        "[service, serving:integer, known:integer] | [node, health, heard:flag, endpoint, "
-                                + "attributes:texts]",
-                        "services");
+                        Command.named("services", "List the services that nodes offer each other")
+                                .argument("[SERVICE]", "List the instances of this service instead")
+                                .access(Access.READ_ONLY)
+                                .answers(
+                                        "[service, serving:integer, known:integer] | [node, health, heard:flag, endpoint, "
+                                                + "attributes:texts]")
+                                .example("dns")
+                                .runs(this::list))
+                .topic("Status");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) {
+    private Table list(Arguments a) {
         NodeServices all = NetworkIdentity.needed(services);
-        return a.words().isEmpty() ? names(all) : instances(all, a.word(0));
+        return a.has("SERVICE") ? instances(all, a.text("SERVICE")) : names(all);
     }
 
     private static Table names(NodeServices all) {
@@ -70,7 +70,7 @@ public final class ServiceCommands implements CommandGroup {
         List<Instance> serving = all.find(name);
         if (all.all(name).isEmpty()) {
             throw new IllegalArgumentException(
-                    "No member offers the service %s; `spore services` shows those that there are.".formatted(name));
+                    "No member offers the service %s. See `spore services`.".formatted(name));
         }
         Map<PeerId, String> names =
                 identity.members().stream().collect(Collectors.toMap(Member::peer, Member::name, (one, other) -> one));

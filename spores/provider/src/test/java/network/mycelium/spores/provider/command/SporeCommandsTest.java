@@ -165,7 +165,7 @@ class SporeCommandsTest {
                 .startsWith("[{\"spore\":\"primary\",\"authority\":1,\"state\":\"1 members"));
         assertThat(run("spore", "members", "--json").out())
                 .contains(TestGroup.id(1) + "\",\"role\":\"leads\",\"term\":1,\"index\":", "\"state\":\"ok\"");
-        assertThat(run("spore", "why", "nothing").err()).contains("No spore");
+        assertThat(run("spore", "why", "nothing").err()).contains("No reachable spore");
         assertThat(run("spore", "transfer").err()).contains("no other member votes");
     }
 
@@ -176,7 +176,7 @@ class SporeCommandsTest {
         }
         spore("spore", "put", "fences/epoch", "1");
         String file = folder.resolve("backup").toString();
-        assertThat(run("spore", "backup", file).out()).startsWith("250 keys of the revision 251");
+        assertThat(run("spore", "backup", file).out()).startsWith("Wrote 250 keys of revision 251");
         spore("spore", "delete", "k/1", "--prefix");
         spore("spore", "put", "k/2", "other");
         spore("spore", "put", "new", "1");
