@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,11 +69,8 @@ public final class TestNode implements AutoCloseable {
                 .filter(one -> one.name().equals(words[0]))
                 .findFirst()
                 .orElseThrow();
-        var flags = new HashSet<>(command.flags());
-        flags.add("--json");
-        Object[] rest = List.of(words).subList(1, words.length).toArray();
         Arguments arguments = Arguments.parse(
-                rest, command.least(), command.most(), flags, command.valued(), InputStream.nullInputStream());
+                command, List.of(words).subList(1, words.length), InputStream.nullInputStream(), Path.of(""));
         var text = new ByteArrayOutputStream();
         Object answer = group.run(words[0], arguments, new PrintStream(text, true, UTF_8));
         return Optional.ofNullable(answer).orElseGet(() -> text.toString(UTF_8));

@@ -1,16 +1,17 @@
 package network.mycelium.ipfs.provider.command;
 
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 
 /// One page of a list in the order of its CIDs, as `--limit` and `--after` select it. It holds no more than a page.
 final class CidPage<T> {
-    private static final int LIMIT = 1_000;
 
     private final int limit;
     private final String after;
@@ -18,11 +19,13 @@ final class CidPage<T> {
     private long more;
 
     CidPage(Arguments a) {
-        this.limit = a.number("--limit", LIMIT);
+        this.limit = a.number("--limit");
         this.after = a.option("--after", "");
-        if (limit < 1) {
-            throw new UsageException("Invalid --limit %d: expected 1 or more.".formatted(limit));
-        }
+    }
+
+    static CommandBuilder declare(CommandBuilder list) {
+        return list.option("--limit N", integer(1).orElse(1000), "Maximum number of rows")
+                .option("--after CID", "Continue the list after this CID");
     }
 
     void offer(Cid cid, T item) {

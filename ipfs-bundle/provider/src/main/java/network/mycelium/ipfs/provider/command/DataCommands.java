@@ -3,13 +3,15 @@ package network.mycelium.ipfs.provider.command;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.keyword;
+import static network.mycelium.node.command.ValueType.parsedBy;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.math.BigInteger;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.content.CarImport;
@@ -37,14 +40,16 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// `ipfs:` blocks and values as they are.
+/// `ipfs:` commands on single blocks and on DAGs.
 @Component
 public final class DataCommands implements CommandGroup {
+    private static final ValueType CODEC = parsedBy(DataCommands::codec);
+
     private final IpfsNode node;
 
     @Activate
@@ -54,48 +59,66 @@ public final class DataCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "ipfs",
-                        List.of(
-                                Command.of(
-                                                "block",
-                                                "get CID FILE | put FILE [--codec CODEC] | stat CID | rm CID...",
-                                                "Single blocks; what is put is not pinned",
-                                                2,
-                                                1_000)
-                                        .valued("--codec"),
-                                Command.of(
-                                                "dag",
-                                                "get PATH | put FILE [--codec CODEC] [--no-pin] | import FILE [--no-pin]"
-                                                        + " | export CID FILE [--version 1|2]",
-                                                "Values as dag-json, and whole DAGs as CAR files",
-                                                2,
-                                                3)
-                                        .with(List.of("--no-pin"), List.of("--codec", "--version"))))
-                .localOnly("block", "dag");
+        return CommandList.of("ipfs", blockCommand(), dagCommand()).topic("Blocks and DAGs");
+    }
+
+    private Command blockCommand() {
+        return Command.named("block", "Read, write and remove single blocks")
+                .subcommand(Command.named("get", "Write a block to a file")
+                        .argument("CID", Words.CID, "The block")
+                        .argument("FILE", PATH, "The file to create")
+                        .example("bafkqaaa block.bin")
+                        .runs(a -> blockGet(Words.cid(a), Words.fresh(a, a.text("FILE")))))
+                .subcommand(Command.named("put", "Store a file as one block, without a pin")
+                        .argument("FILE", PATH, "The block's content")
+                        .option("--codec CODEC", CODEC.orElse("raw"), "The codec in the block's CID")
+                        .example("block.bin")
+                        .runs(a -> blockPut(Words.existing(a, a.text("FILE")), a.get("--codec", Multicodec.class))))
+                .subcommand(Command.named("stat", "Show the size of a block")
+                        .argument("CID", Words.CID, "The block")
+                        .example("bafkqaaa")
+                        .runs(a -> blockStat(Words.cid(a))))
+                .subcommand(Command.named("rm", "Remove unpinned blocks from this node")
+                        .argument("CID...", Words.CID, "The blocks")
+                        .example("bafkqaaa")
+                        .runs(this::blockRemove))
+                .localOnly()
+                .build();
+    }
+
+    private Command dagCommand() {
+        return Command.named("dag", "Read and write IPLD values and CAR files")
+                .subcommand(Command.named("get", "Print a value as dag-json")
+                        .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
+                        .example("bafkqaaa")
+                        .runs(a -> get(Words.path(a))))
+                .subcommand(Command.named("put", "Store a value")
+                        .argument("FILE", PATH, "The value as dag-json")
+                        .option("--codec CODEC", CODEC.orElse("dag-cbor"), "The codec to store it in")
+                        .option("--no-pin", "Do not pin the value")
+                        .example("value.json")
+                        .runs(a -> put(Words.existing(a, a.text("FILE")), a.get("--codec", Multicodec.class), pin(a))))
+                .subcommand(Command.named("import", "Import the blocks of a CAR file")
+                        .argument("FILE", PATH, "The CAR file")
+                        .option("--no-pin", "Do not pin its roots")
+                        .example("site.car")
+                        .runs(a -> load(Words.existing(a, a.text("FILE")), pin(a))))
+                .subcommand(Command.named("export", "Write a DAG to a CAR file")
+                        .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
+                        .argument("FILE", PATH, "The file to create")
+                        .option("--version VERSION", keyword("1", "2").orElse("1"), "The CAR version; 2 adds an index")
+                        .example("bafkqaaa site.car")
+                        .runs((a, out) -> export(a, Words.fresh(a, a.text("FILE")), new Progress(a, out))))
+                .localOnly()
+                .build();
     }
 
     @Override
     public List<String> names(String kind, String command, List<String> before) {
         return switch (kind) {
             case "CODEC", "--codec" -> List.of("dag-cbor", "dag-json", "dag-pb", "raw");
-            case "--version" -> List.of("1", "2");
-            default -> List.of();
-        };
-    }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command + " " + a.word(0)) {
-            case "block get" -> blockGet(Words.cid(a, 1), Words.fresh(a, a.word(2)));
-            case "block put" -> blockPut(Words.existing(a, 1), codec(a, Multicodec.RAW));
-            case "block stat" -> blockStat(Words.cid(a, 1));
-            case "block rm" -> blockRemove(a);
-            case "dag get" -> get(Words.path(a, 1));
-            case "dag put" -> put(Words.existing(a, 1), codec(a, Multicodec.DAG_CBOR), pin(a));
-            case "dag import" -> load(Words.existing(a, 1), pin(a));
-            case "dag export" -> export(a, Words.fresh(a, a.word(2)), new Progress(a, out));
-            default -> throw new UsageException("There is no `ipfs %s %s`.".formatted(command, a.word(0)));
+            default -> List.of();
         };
     }
 
@@ -103,9 +126,10 @@ public final class DataCommands implements CommandGroup {
         return a.has("--no-pin") ? Optional.empty() : Optional.of("");
     }
 
-    private static Multicodec codec(Arguments a, Multicodec otherwise) {
-        String name = a.option("--codec", otherwise.label());
-        return Multicodec.named(name).orElseThrow(() -> new UsageException("There is no codec %s.".formatted(name)));
+    private static Multicodec codec(String name) {
+        return Multicodec.named(name.toLowerCase(Locale.ROOT))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "expected a codec such as raw or dag-cbor, not \"%s\".".formatted(name)));
     }
 
     private static Shown named(Cid cid) {
@@ -117,7 +141,7 @@ public final class DataCommands implements CommandGroup {
             byte[] data = reading.blocks().get(cid).data();
             Files.write(file, data);
             return new Shown(
-                    "%d bytes are in %s.".formatted(data.length, file), Map.of("file", file, "bytes", data.length));
+                    "Wrote %d bytes to %s.".formatted(data.length, file), Map.of("file", file, "bytes", data.length));
         }
     }
 
@@ -126,7 +150,7 @@ public final class DataCommands implements CommandGroup {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] data = in.readNBytes(Block.MAX + 1);
             if (data.length > Block.MAX) {
-                throw new IOException("%s has more than the %d bytes of a block: `ipfs add` takes files of any size."
+                throw new IOException("%s exceeds the block limit of %d bytes. Use `ipfs add` for files of any size."
                         .formatted(file, Block.MAX));
             }
             return data;
@@ -146,8 +170,8 @@ public final class DataCommands implements CommandGroup {
 
     private Object blockRemove(Arguments a) throws IOException {
         List<String> gone = new ArrayList<>();
-        for (int i = 1; i < a.words().size(); i++) {
-            Cid cid = Words.cid(a, i);
+        for (String text : a.all("CID")) {
+            Cid cid = Words.cid(text);
             if (!node.store().remove(cid)) {
                 throw new IOException("This node does not have %s; removed before it: %s".formatted(cid, gone));
             }
@@ -205,18 +229,14 @@ public final class DataCommands implements CommandGroup {
     }
 
     private Object export(Arguments a, Path file, Progress progress) throws IOException {
-        String version = a.option("--version", "1");
-        if (!version.equals("1") && !version.equals("2")) {
-            throw new UsageException("There is no version %s of CAR; there are 1 and 2.".formatted(version));
-        }
-        ContentPath path = Words.path(a, 1);
+        ContentPath path = Words.path(a);
         try (Reading reading = node.content().read(node.patience());
                 FileChannel channel = FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING)) {
             List<Cid> roots = List.of(reading.find(path));
-            long blocks = version.equals("2")
+            long blocks = a.is("--version", "2")
                     ? reading.writeIndexedCar(roots, channel, progress::bytes)
                     : write(reading, roots, channel, progress);
-            return new Shown("%d blocks are in %s.".formatted(blocks, file), Map.of("blocks", blocks, "file", file));
+            return new Shown("Wrote %d blocks to %s.".formatted(blocks, file), Map.of("blocks", blocks, "file", file));
         } catch (IOException | RuntimeException | Error e) {
             Files.deleteIfExists(file);
             throw e;

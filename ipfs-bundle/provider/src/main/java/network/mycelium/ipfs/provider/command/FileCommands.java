@@ -1,5 +1,9 @@
 package network.mycelium.ipfs.provider.command;
 
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.keyword;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,13 +50,13 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `ipfs:` files and folders.
+/// `ipfs:` commands on files and directories.
 @Component
 public final class FileCommands implements CommandGroup {
-    /// What `cat` gives as one answer, where it cannot be written bit by bit.
+    /// The limit of `cat --json`, which cannot stream.
     private static final int MAX_TEXT = 1 << 20;
 
-    /// For which other nodes are waited for.
+    /// The timeout of `--confirm`.
     private static final Duration CONFIRMATION = Duration.ofMinutes(2);
 
     private final IpfsNode node;
@@ -70,81 +74,71 @@ public final class FileCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "ipfs",
-                        List.of(
-                                Command.of(
-                                                "add",
-                                                "FILE... [--tar] [--wrap] [--hidden] [--mode] [--times] [--only-hash] [--no-pin]"
-                                                        + " [--name NAME] [--profile PROFILE] [--chunker CHUNKER]"
-                                                        + " [--class CLASS] [--confirm]",
-                                                "Add files and folders of this machine, and keep them",
-                                                1,
-                                                1_000)
-                                        .with(
-                                                List.of(
-                                                        "--tar",
-                                                        "--wrap",
-                                                        "--hidden",
-                                                        "--mode",
-                                                        "--times",
-                                                        "--only-hash",
-                                                        "--no-pin",
-                                                        "--confirm"),
-                                                List.of("--name", "--profile", "--chunker", "--class")),
-                                Command.of(
-                                                "get",
-                                                "PATH [FILE] [--tar] [--all-symlinks]",
-                                                "Write a file or a folder to this machine",
-                                                1,
-                                                2)
-                                        .flags("--tar", "--all-symlinks"),
-                                Command.of("cat", "PATH", "Show a text", 1, 1),
-                                Command.of("ls", "PATH", "What is in a folder", 1, 1)))
-                .allow(Access.STANDARD, "cat", "ls")
-                .localOnly("add", "get");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "add" -> add(a, out);
-            case "get" -> get(a, new Progress(a, out));
-            case "cat" -> cat(a, out);
-            case "ls" -> ls(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+                        Command.named("add", "Add files and directories, and pin them")
+                                .argument("FILE...", PATH, "Files or directories; directories are added recursively")
+                                .option("--tar", "Add the content of tar archives, without unpacking them on disk")
+                                .option(
+                                        "--wrap|--wrap-with-directory",
+                                        "Wrap all files in one directory, which keeps their names")
+                                .option("--hidden", "Include files in directories whose name begins with a dot")
+                                .option("--mode|--preserve-mode", "Store permissions; this changes the CIDs")
+                                .option("--times|--preserve-mtime", "Store modification times; this changes the CIDs")
+                                .option("--only-hash", "Print the CIDs and store nothing")
+                                .option("--no-pin", "Do not pin; the next garbage collection removes the content")
+                                .option("--name NAME", "A name for the pin")
+                                .option(
+                                        "--profile PROFILE",
+                                        keyword("unixfs-v1-2025", "unixfs-v0-2015")
+                                                .orElse("unixfs-v1-2025"),
+                                        "The CID profile; the older one gives Kubo's classic Qm... CIDs")
+                                .option(
+                                        "--chunker CHUNKER",
+                                        parsedBy(Chunking::parse),
+                                        "size-BYTES or fastcdc-BYTES. Default: that of the profile")
+                                .option(
+                                        "--class CLASS",
+                                        keyword("critical", "sensitive", "standard", "public")
+                                                .orElse("standard"),
+                                        "The storage class, which sets the number and placement of replicas")
+                                .option("--confirm", "Wait until other nodes have stored the replicas")
+                                .example("photos --name holidays")
+                                .example("db.dump --class critical --confirm")
+                                .runs(this::add),
+                        Command.named("get", "Write a file or directory to the host")
+                                .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
+                                .argument("[FILE]", PATH, "The destination. Default: the last name in PATH")
+                                .option("--tar", "Write a tar archive")
+                                .option("--all-symlinks", "Also write symlinks that point outside the directory")
+                                .example("bafkqaaa photos")
+                                .runs((a, out) -> get(a, new Progress(a, out))),
+                        Command.named("cat", "Print the content of a file")
+                                .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
+                                .access(Access.STANDARD)
+                                .example("bafkqaaa")
+                                .runs(this::cat),
+                        Command.named("ls", "List a directory")
+                                .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
+                                .access(Access.STANDARD)
+                                .example("bafkqaaa")
+                                .runs(this::ls))
+                .topic("Files");
     }
 
     @Override
     public List<String> names(String kind, String command, List<String> before) {
-        return switch (kind) {
-            case "PROFILE", "--profile" -> List.of("unixfs-v1-2025", "unixfs-v0-2015");
-            case "CHUNKER", "--chunker" -> List.of("size-1048576", "size-262144", "fastcdc-262144");
-            case "CLASS", "--class" -> List.of("critical", "sensitive", "standard", "public");
-            default -> List.of();
-        };
+        return kind.equals("CHUNKER") || kind.equals("--chunker")
+                ? List.of("size-1048576", "size-262144", "fastcdc-262144")
+                : List.of();
     }
 
     static AddOptions options(Arguments a) {
-        Profile profile = switch (a.option("--profile", "unixfs-v1-2025")) {
-            case "unixfs-v1-2025" -> Profile.V1_2025;
-            case "unixfs-v0-2015" -> Profile.V0_2015;
-            default ->
-                throw new UsageException("There is no profile %s; there are unixfs-v1-2025 and unixfs-v0-2015."
-                        .formatted(a.option("--profile", "")));
-        };
+        Profile profile = a.is("--profile", "unixfs-v0-2015") ? Profile.V0_2015 : Profile.V1_2025;
         AddOptions options = AddOptions.of(profile)
                 .withHidden(a.has("--hidden"))
                 .withMetadata(a.has("--mode"), a.has("--times"))
                 .withOnlyHash(a.has("--only-hash"))
                 .withPin(a.has("--no-pin") ? Optional.empty() : Optional.of(a.option("--name", "")));
-        if (!a.has("--chunker")) {
-            return options;
-        }
-        try {
-            return options.withChunking(Chunking.parse(a.option("--chunker", "")));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
-        }
+        return a.has("--chunker") ? options.withChunking(a.get("--chunker", Chunking.class)) : options;
     }
 
     private Object add(Arguments a, PrintStream out) throws IOException {
@@ -153,15 +147,15 @@ public final class FileCommands implements CommandGroup {
         Replicas network = replicas;
         boolean replicated = a.has("--class") || a.has("--confirm");
         if (replicated && (network == null || options.pin().isEmpty() || options.onlyHash())) {
-            throw new UsageException("Other nodes keep only what is pinned here, and only in a network:"
-                    + " leave out --class and --confirm, or --no-pin and --only-hash.");
+            throw new UsageException("Options --class and --confirm require a network and a pin."
+                    + " They cannot be combined with --no-pin or --only-hash.");
         }
         List<Cid> roots = new ArrayList<>();
         Table table = Table.of("cid", "bytes", "file");
         try (Adding adding = node.content().add(options, progress)) {
             DirectoryBuilder wrap = adding.directory(Metadata.NONE);
-            for (int i = 0; i < a.words().size(); i++) {
-                Path file = Words.existing(a, i);
+            for (String name : a.all("FILE")) {
+                Path file = Words.existing(a, name);
                 Entry entry = a.has("--tar") ? tar(adding, file) : adding.path(file);
                 table.row(entry.cid(), entry.size() > 0 ? entry.size() : entry.total(), file);
                 if (a.has("--wrap")) {
@@ -180,7 +174,7 @@ public final class FileCommands implements CommandGroup {
         }
         if (replicated) {
             for (Cid root : roots) {
-                network.keep(root, a.option("--class", "standard"), a.has("--confirm"), CONFIRMATION);
+                network.keep(root, a.text("--class"), a.has("--confirm"), CONFIRMATION);
                 if (!a.has("--json")) {
                     network.shortfall(root).ifPresent(why -> out.printf("Warning: %s can get only %s.%n", root, why));
                 }
@@ -198,10 +192,10 @@ public final class FileCommands implements CommandGroup {
     }
 
     private Object get(Arguments a, Progress progress) throws IOException {
-        ContentPath path = Words.path(a, 0);
+        ContentPath path = Words.path(a);
         String last =
                 path.names().isEmpty() ? path.root().toString() : path.names().getLast();
-        String name = a.word(1, last + (a.has("--tar") ? ".tar" : ""));
+        String name = a.option("FILE", last + (a.has("--tar") ? ".tar" : ""));
         Path file = Words.fresh(a, name);
         Symlinks symlinks = a.has("--all-symlinks") ? Symlinks.ALL : Symlinks.INSIDE;
         List<String> leftOut;
@@ -211,7 +205,7 @@ public final class FileCommands implements CommandGroup {
                     ? tar(reading, cid, last, symlinks, file)
                     : reading.writeTo(cid, file, symlinks, progress::bytes);
         }
-        String text = "%s is in %s.".formatted(path, file);
+        String text = "Wrote %s to %s.".formatted(path, file);
         if (!leftOut.isEmpty()) {
             text += "\nSymlinks that lead out of it were left out; --all-symlinks writes them too:\n  "
                     + String.join("\n  ", leftOut);
@@ -230,7 +224,7 @@ public final class FileCommands implements CommandGroup {
     }
 
     private Object cat(Arguments a, PrintStream out) throws IOException {
-        ContentPath path = Words.path(a, 0);
+        ContentPath path = Words.path(a);
         try (Reading reading = node.content().read(node.patience())) {
             Cid file = reading.find(path);
             if (!a.has("--json")) {
@@ -239,8 +233,7 @@ public final class FileCommands implements CommandGroup {
                 return null;
             }
             if (reading.stat(file).size() > MAX_TEXT) {
-                throw new IOException(
-                        "%s is too long for one answer: write it to a file by `ipfs get`.".formatted(path));
+                throw new IOException("%s is too large for a JSON response. Use `ipfs get`.".formatted(path));
             }
             var text = new ByteArrayOutputStream();
             reading.read(file, 0, MAX_TEXT, text);
@@ -251,7 +244,7 @@ public final class FileCommands implements CommandGroup {
     private Object ls(Arguments a) throws IOException {
         Table table = Table.of("cid", "type", "bytes", "name");
         try (Reading reading = node.content().read(node.patience())) {
-            List<Item> items = reading.list(reading.find(Words.path(a, 0)));
+            List<Item> items = reading.list(reading.find(Words.path(a)));
             reading.blocks().expect(items.stream().map(Item::cid).toList());
             for (Item item : items) {
                 Stat stat = reading.stat(item.cid());

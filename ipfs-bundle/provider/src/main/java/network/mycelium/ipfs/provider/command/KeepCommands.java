@@ -2,7 +2,6 @@ package network.mycelium.ipfs.provider.command;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,22 +25,15 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `ipfs:` what this node keeps, with whom it shares it, and where else it is.
+/// `ipfs:` commands on pins, replicas and this node's block store.
 @Component
 public final class KeepCommands implements CommandGroup {
-    /// The options that each form of `pin` takes.
-    private static final Map<String, List<String>> PIN_OPTIONS = Map.of(
-            "add", List.of("--name", "--direct"),
-            "rm", List.of("--all", "--of", "--yes"),
-            "ls", List.of("--limit", "--after"));
-
     private final IpfsNode node;
 
     // Only in a network.
@@ -57,91 +49,83 @@ public final class KeepCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "ipfs",
-                        List.of(
-                                Command.of(
-                                                "pin",
-                                                "add PATH [--name NAME] [--direct] | rm CID [--all] [--yes]"
-                                                        + " | rm --of MEMBER [--yes]"
-                                                        + " | ls [CID] [--limit N] [--after CID]",
-                                                "Add, remove or list pins; --direct: without what is below it;"
-                                                        + " --all: the pins of all members;"
-                                                        + " --of: all pins of a revoked member",
-                                                1,
-                                                2)
-                                        .with(
-                                                List.of("--direct", "--all", "--yes"),
-                                                List.of("--name", "--of", "--limit", "--after")),
-                                Command.of(
-                                        "stat", "[PATH]", "What this node keeps and may keep, or what a file is", 0, 1),
-                                Command.of("gc", "", "Remove the blocks that nothing keeps", 0, 0),
-                                Command.of("scrub", "", "Read and check all blocks; others give what is damaged", 0, 0),
-                                Command.of("peers", "", "With whom blocks are exchanged", 0, 0),
-                                Command.of(
-                                                "replicas",
-                                                "[--of MEMBER] [--limit N] [--after CID]",
-                                                "List the pins of the network with their replicas",
-                                                0,
-                                                0)
-                                        .valued("--of", "--limit", "--after"),
-                                Command.of("why", "CID", "Where each replica is, and why there", 1, 1)))
-                .allow(Access.READ_ONLY, "stat", "peers", "replicas", "why")
-                .answers(
-                        "{blocks:integer, bytes:integer, quota:integer, free:integer, pins:integer, ...} | "
-                                + "{path, cid, type, bytes:integer, bytes with all below:integer, links:integer, "
-                                + "mode:text?, modified:time?, pinned:flag}",
-                        "stat")
-                .answers("[peer, sent:integer, received:integer, wants:integer]", "peers")
-                .answers(
-                        "[cid, name, kept:integer, wanted:integer, nodes:texts, class, owners:texts, state, reason]",
-                        "replicas")
-                .answers("[node, state, why]", "why");
+                        pinCommand(),
+                        CidPage.declare(Command.named("replicas", "List the pins of the network with their replicas")
+                                        .option("--of|--member MEMBER", "List only the pins of this member"))
+                                .topic("Pins and replicas")
+                                .access(Access.READ_ONLY)
+                                .answers("[cid, name, kept:integer, wanted:integer, nodes:texts, class, "
+                                        + "owners:texts, state, reason]")
+                                .example("--of birch")
+                                .runs(this::replicas),
+                        Command.named("why", "Show where each replica of a pin is, and why")
+                                .alias("explain")
+                                .topic("Pins and replicas")
+                                .argument("CID", Words.CID, "The pinned root")
+                                .access(Access.READ_ONLY)
+                                .answers("[node, state, why]")
+                                .example("bafkqaaa")
+                                .runs(a -> why(Words.cid(a))),
+                        Command.named("stat", "Show this node's storage usage, or the metadata of a file")
+                                .argument("[PATH]", Words.CONTENT, Words.CONTENT_HELP)
+                                .access(Access.READ_ONLY)
+                                .answers(
+                                        "{blocks:integer, bytes:integer, quota:integer, free:integer, pins:integer, ...} | "
+                                                + "{path, cid, type, bytes:integer, bytes with all below:integer, "
+                                                + "links:integer, mode:text?, modified:time?, pinned:flag}")
+                                .example("bafkqaaa")
+                                .runs(a -> a.has("PATH") ? stat(Words.path(a)) : stat()),
+                        Command.named("gc", "Remove all unpinned blocks").runs(_ -> collect()),
+                        Command.named("scrub", "Verify all blocks, and repair corrupt ones from peers")
+                                .alias("verify")
+                                .runs((a, out) -> scrub(new Progress(a, out))),
+                        Command.named("peers", "List the peers that this node exchanges blocks with")
+                                .access(Access.READ_ONLY)
+                                .answers("[peer, sent:integer, received:integer, wants:integer]")
+                                .runs(_ -> peers()))
+                .topic("Storage");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "pin" -> pins(a, out);
-            case "stat" -> a.words().isEmpty() ? stat() : stat(Words.path(a, 0));
-            case "gc" -> collect();
-            case "scrub" -> scrub(new Progress(a, out));
-            case "peers" -> peers();
-            case "replicas" -> replicas(a);
-            case "why" -> why(Words.cid(a, 0));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private Command pinCommand() {
+        return Command.named("pin", "Add, remove or list pins")
+                .topic("Pins and replicas")
+                .details("A pin protects content from garbage collection.")
+                .subcommand(Command.named("add", "Download content and pin it")
+                        .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
+                        .option("--name NAME", "A name for the pin")
+                        .option("--direct", "Pin only this block, not the blocks that it links to")
+                        .example("bafkqaaa --name site")
+                        .runs(this::pin))
+                .subcommand(Command.named("rm", "Remove pins")
+                        .alias("remove")
+                        .argument("[CID]", Words.CID, "The pinned root; required without --of")
+                        .option("--all", "Remove the pins of all members on this CID")
+                        .option("--of|--member MEMBER", "Remove all pins of this revoked member")
+                        .option("--yes", "Do not ask for confirmation with --all or --of")
+                        .example("bafkqaaa")
+                        .runs((a, out) -> new Unpinning(node.store().pins(), replicas, a, out).run()))
+                .subcommand(CidPage.declare(Command.named("ls", "List the pins of this node"))
+                        .alias("list")
+                        .argument("[CID]", Words.CID, "Show only this pin")
+                        .example("--limit 20")
+                        .runs(this::list))
+                .build();
     }
 
     private Object pin(Arguments a) throws IOException {
-        ContentPath path = Words.path(a, 1);
+        ContentPath path = Words.path(a);
         Cid cid;
         try (Reading reading = node.content().read(node.patience())) {
             cid = reading.find(path);
             node.content().pin(cid, a.option("--name", ""), !a.has("--direct"), node.patience());
         }
-        return new Shown("%s is kept.".formatted(cid), Map.of("cid", cid.toString()));
-    }
-
-    private Object pins(Arguments a, PrintStream out) throws IOException {
-        String form = a.word(0);
-        if (!PIN_OPTIONS.containsKey(form)) {
-            throw new UsageException("Pins know add, rm and ls, not %s.".formatted(form));
-        }
-        PIN_OPTIONS.forEach((other, options) -> options.stream()
-                .filter(option -> !other.equals(form) && a.has(option))
-                .forEach(option -> {
-                    throw new UsageException("%s is an option of `ipfs pin %s`.".formatted(option, other));
-                }));
-        return switch (form) {
-            case "add" -> pin(a);
-            case "rm" -> new Unpinning(node.store().pins(), replicas, a, out).run();
-            default -> list(a);
-        };
+        return new Shown("Pinned %s.".formatted(cid), Map.of("cid", cid.toString()));
     }
 
     private Object list(Arguments a) {
         var page = new CidPage<Pin>(a);
-        if (a.words().size() > 1) {
-            node.store().pins().of(Words.cid(a, 1)).ifPresent(pin -> page.offer(pin.root(), pin));
+        if (a.has("CID")) {
+            node.store().pins().of(Words.cid(a)).ifPresent(pin -> page.offer(pin.root(), pin));
         } else {
             node.store().pins().forEach(pin -> {
                 page.offer(pin.root(), pin);
@@ -203,7 +187,7 @@ public final class KeepCommands implements CommandGroup {
             throw new InterruptedIOException("the scrub was interrupted after %d blocks".formatted(result.blocks()));
         }
         if (!result.lost().isEmpty()) {
-            throw new IOException("%d of %d blocks are damaged, and nobody gave %d of them: %s%s"
+            throw new IOException("%d of %d blocks are corrupt, and no peer provided %d of them: %s%s"
                     .formatted(
                             result.damaged(),
                             result.blocks(),
@@ -212,7 +196,7 @@ public final class KeepCommands implements CommandGroup {
                                     .limit(10)
                                     .map(Scrubbed.Lost::cid)
                                     .toList(),
-                            " Try again when more of the network is there."));
+                            " Retry when more nodes are reachable."));
         }
         return new Shown(
                 "%d blocks, %s: %s"
@@ -220,8 +204,8 @@ public final class KeepCommands implements CommandGroup {
                                 result.blocks(),
                                 Sizes.text(result.bytes()),
                                 result.damaged() == 0
-                                        ? "all are well."
-                                        : "%d were damaged, and are whole again.".formatted(result.damaged())),
+                                        ? "all are intact."
+                                        : "%d were corrupt and are repaired.".formatted(result.damaged())),
                 Map.of("blocks", result.blocks(), "bytes", result.bytes(), "repaired", result.damaged()));
     }
 
@@ -278,7 +262,9 @@ public final class KeepCommands implements CommandGroup {
         }
         String why = node.store().pins().of(cid).isPresent()
                 ? "pinned here"
-                : node.store().pins().isKept(cid) ? "below a pin" : "not pinned: it goes with the next garbage";
+                : node.store().pins().isKept(cid)
+                        ? "below a pin"
+                        : "not pinned: the next garbage collection removes it";
         return Table.of("node", "state", "why").row("this one", "kept", why);
     }
 }

@@ -1,9 +1,7 @@
 package network.mycelium.ipfs.provider.command;
 
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statements;
@@ -20,7 +18,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `ipfs:` what a network decides about where content is kept.
+/// `ipfs:place` sets the placement rule of pinned content.
 @Component
 public final class PlacementCommands implements CommandGroup {
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
@@ -40,20 +38,22 @@ public final class PlacementCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "ipfs",
-                        List.of(Command.of(
-                                        "place",
-                                        "CID [--on MEMBER,...] [--off MEMBER,...] [--only] [--reason TEXT]",
-                                        "Decide for the network where content is kept; without options: take that back",
-                                        1,
-                                        1)
-                                .with(List.of("--only"), List.of("--on", "--off", "--reason"))))
-                .usesKey("place");
+                        Command.named("place", "Set the nodes that must or must not store a pin")
+                                .details("Without options, the command removes the placement rule.")
+                                .argument("CID", Words.CID, "The pinned root")
+                                .option("--on|--include MEMBER,...", "Members that must have a replica")
+                                .option("--off|--exclude MEMBER,...", "Members that must not have a replica")
+                                .option("--only", "Store it only on the members of --on")
+                                .option("--reason TEXT", "A note that `ipfs why` shows")
+                                .usesKey()
+                                .example("bafkqaaa --on ash,birch --off cedar")
+                                .runs(this::place))
+                .topic("Pins and replicas");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws IdentityException {
+    private String place(Arguments a) throws IdentityException {
         Statements said = NetworkIdentity.needed(statements);
-        Cid root = Words.cid(a, 0);
+        Cid root = Words.cid(a);
         var rule =
                 new PlacementRule(members(a, "--on"), members(a, "--off"), a.has("--only"), a.option("--reason", ""));
         said.publish(PlacementRule.KIND, root.toString(), rule.body(), FOREVER);
@@ -61,9 +61,8 @@ public final class PlacementCommands implements CommandGroup {
     }
 
     private List<PeerId> members(Arguments a, String option) {
-        return Stream.of(a.option(option, "").split(","))
-                .filter(name -> !name.isBlank())
-                .map(name -> identity.named(name.strip()).peer())
+        return a.list(option, "").stream()
+                .map(name -> identity.named(name).peer())
                 .toList();
     }
 }

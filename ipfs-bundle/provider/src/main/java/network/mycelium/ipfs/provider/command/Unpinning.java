@@ -25,12 +25,12 @@ record Unpinning(Pins pins, Replicas network, Arguments a, PrintStream out) {
 
     Object run() throws IOException {
         if (a.has("--of")) {
-            if (a.words().size() > 1 || a.has("--all")) {
+            if (a.has("CID") || a.has("--all")) {
                 throw new UsageException("--of removes all pins of a member. Leave out the CID and --all.");
             }
             return ofMember(a.option("--of", ""));
         }
-        Cid cid = Words.cid(a, 1);
+        Cid cid = Words.cid(a);
         return a.has("--all") ? all(cid) : own(cid);
     }
 
@@ -43,10 +43,11 @@ record Unpinning(Pins pins, Replicas network, Arguments a, PrintStream out) {
                         .formatted(cid, String.join(", ", pin.owners())));
         if (!local && !listed) {
             throw new IOException(others.map(text -> "This member has no such pin. " + text)
-                    .orElse("%s is not pinned; `ipfs pin ls` shows what is.".formatted(cid)));
+                    .orElse("%s is not pinned. See `ipfs pin ls`.".formatted(cid)));
         }
         return new Shown(
-                others.orElse("%s may go with the next garbage, unless another pin keeps it.".formatted(cid)),
+                others.orElse("Unpinned %s. The next garbage collection removes it, unless another pin includes it."
+                        .formatted(cid)),
                 Map.of("cid", cid.toString()));
     }
 

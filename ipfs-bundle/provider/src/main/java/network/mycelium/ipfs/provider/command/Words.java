@@ -1,5 +1,7 @@
 package network.mycelium.ipfs.provider.command;
 
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,28 +9,36 @@ import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 
-/// How the words of these commands are read.
+/// The argument types and file checks that the `ipfs` commands share.
 final class Words {
+    static final ValueType CONTENT = parsedBy(ContentPath::parse);
+    static final ValueType CID = parsedBy((String text) -> cid(text));
+    static final String CONTENT_HELP = "A CID, or a path below one: CID/NAME or /ipfs/CID/NAME";
+
     private Words() {}
 
-    static ContentPath path(Arguments a, int i) {
-        return a.word(i, ContentPath::parse);
+    static ContentPath path(Arguments a) {
+        return a.get("PATH", ContentPath.class);
     }
 
-    static Cid cid(Arguments a, int i) {
-        ContentPath path = path(a, i);
+    static Cid cid(Arguments a) {
+        return a.get("CID", Cid.class);
+    }
+
+    static Cid cid(String text) {
+        ContentPath path = ContentPath.parse(text);
         if (!path.names().isEmpty()) {
-            throw new UsageException("This takes a CID, not a path: %s. `ipfs stat PATH` tells it.".formatted(path));
+            throw new UsageException("expected a CID, not a path: %s. `ipfs stat PATH` shows its CID.".formatted(path));
         }
         return path.root();
     }
 
-    /// A file or folder of the machine where the node runs.
-    static Path existing(Arguments a, int i) throws IOException {
-        Path file = a.path(i).normalize();
+    static Path existing(Arguments a, String name) throws IOException {
+        Path file = a.path(name).normalize();
         if (!Files.exists(file)) {
-            throw new IOException("There is no %s on the node's machine.".formatted(file));
+            throw new IOException("%s does not exist on the node's host.".formatted(file));
         }
         return file;
     }
@@ -36,7 +46,7 @@ final class Words {
     static Path fresh(Arguments a, String name) throws IOException {
         Path file = a.path(name).normalize();
         if (Files.exists(file)) {
-            throw new IOException("%s is there already. Give another name, or move it away.".formatted(file));
+            throw new IOException("%s already exists. Choose another name, or move it.".formatted(file));
         }
         return file;
     }

@@ -78,9 +78,9 @@ class IpfsCommandsTest {
         String wrapped = give(files, "add", path("hello.txt"), "--wrap");
         String root = wrapped.lines().toList().getLast().split(" ")[0];
         assertThat(give(files, "ls", root)).contains("file", "11", "hello.txt");
-        assertThat(give(files, "get", root + "/hello.txt", path("again"))).contains("is in " + path("again"));
+        assertThat(give(files, "get", root + "/hello.txt", path("again"))).contains("to " + path("again"));
         assertThat(folder.resolve("again")).hasContent("hello world");
-        assertThatThrownBy(() -> give(files, "get", HELLO, path("again"))).hasMessageContaining("is there already");
+        assertThatThrownBy(() -> give(files, "get", HELLO, path("again"))).hasMessageContaining("already exists");
         assertThat(give(files, "get", root, path("tree.tar"), "--tar")).contains("tree.tar");
         assertThat(give(
                         files,
@@ -89,7 +89,7 @@ class IpfsCommandsTest {
                 .contains("folder", root);
         assertThatThrownBy(() -> give(files, "add", path("hello.txt"), "--tar"))
                 .hasMessageContaining(path("hello.txt") + ": This is no tar archive");
-        assertThatThrownBy(() -> give(files, "add", path("none"))).hasMessageContaining("There is no");
+        assertThatThrownBy(() -> give(files, "add", path("none"))).hasMessageContaining("does not exist");
         assertThatThrownBy(() -> give(files, "add", path("hello.txt"), "--profile", "v7"))
                 .isInstanceOf(UsageException.class);
     }
@@ -105,7 +105,7 @@ class IpfsCommandsTest {
         give(keep, "pin", "rm", HELLO);
         assertThatThrownBy(() -> give(keep, "pin", "rm", HELLO)).hasMessageContaining("is not pinned");
         assertThat(json(keep, "gc")).contains("\"blocks\":1", "\"bytes\":11");
-        assertThat(give(keep, "scrub")).contains("all are well");
+        assertThat(give(keep, "scrub")).contains("all are intact");
         assertThat(give(keep, "peers")).isEqualTo("(none)");
     }
 
@@ -147,7 +147,8 @@ class IpfsCommandsTest {
         assertThatThrownBy(() -> give(keep, "pin", "rm", HELLO, "--all")).hasMessageContaining("--yes");
         assertThatThrownBy(() -> give(keep, "pin", "rm", "--of", "bob", "--json"))
                 .hasMessageContaining("--yes");
-        assertThatThrownBy(() -> give(keep, "pin", "ls", "--of", "bob")).hasMessageContaining("`ipfs pin rm`");
+        assertThatThrownBy(() -> give(keep, "pin", "ls", "--of", "bob"))
+                .hasMessageContaining("--of does not apply to ls");
         assertThat(removed).isEmpty();
         give(keep, "pin", "rm", HELLO, "--all", "--yes");
         assertThat(give(keep, "pin", "rm", "--of", "bob", "--yes")).startsWith("1 pins of bob are removed");
@@ -210,10 +211,10 @@ class IpfsCommandsTest {
         assertThat(cid).startsWith("bafyrei");
         assertThat(give(data, "dag", "get", cid + "/a/0")).isEqualTo("1");
         assertThat(json(data, "dag", "get", cid)).isEqualTo("{\"a\":[1,true,null],\"b\":{\"/\":{\"bytes\":\"AQI\"}}}");
-        assertThat(give(data, "dag", "export", cid, path("value.car"))).startsWith("1 blocks");
+        assertThat(give(data, "dag", "export", cid, path("value.car"))).startsWith("Wrote 1 blocks");
         assertThat(give(data, "dag", "import", path("value.car"))).contains(cid);
         assertThat(give(data, "dag", "export", cid, path("value2.car"), "--version", "2"))
-                .startsWith("1 blocks");
+                .startsWith("Wrote 1 blocks");
         assertThat(Files.readAllBytes(folder.resolve("value2.car"))).hasSizeGreaterThan(51 + 40);
         assertThat(give(data, "dag", "import", path("value2.car"))).contains(cid);
         assertThatThrownBy(() -> give(data, "dag", "export", cid, path("value3.car"), "--version", "3"))
