@@ -1,5 +1,8 @@
 package network.mycelium.bft.provider.command;
 
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.keyword;
+
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,10 +37,10 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import network.mycelium.node.health.HealthCheck.Problem;
 import network.mycelium.node.text.TextFile;
 import org.osgi.service.component.annotations.Activate;
@@ -46,12 +49,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `bft:` what the validators decide, and how they do.
+/// `bft:` commands on validators, votes and decisions.
 @Component
 public final class BftCommands implements CommandGroup {
     private static final int BRIEF = 12;
     private static final int LEAST_PREFIX = 4;
-    private static final int SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 5;
     private static final Duration LIFE = Duration.ofDays(365);
 
     private final NetworkIdentity identity;
@@ -74,72 +77,58 @@ public final class BftCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "bft",
-                        List.of(
-                                Command.of(
-                                        "status", "", "Show this node's part in the consensus, and its problems", 0, 0),
-                                Command.of(
-                                        "validators",
-                                        "",
-                                        "List the validators, whether each votes, and its record",
-                                        0,
-                                        0),
-                                Command.of("votes", "", "List the open votes with their content", 0, 0),
-                                Command.of(
-                                        "refused", "", "List refused and overtaken proposals, the latest first", 0, 0),
-                                Command.of(
-                                        "vote",
-                                        "yes|no ID",
-                                        "Vote in this validator's name; the last word counts",
-                                        2,
-                                        2),
-                                Command.of(
-                                        "propose",
-                                        "KIND KEY FILE",
-                                        "Put a statement to the vote, its content from a file",
-                                        3,
-                                        3),
-                                Command.of("decisions", "", "List the decisions, the latest first", 0, 0),
-                                Command.of(
-                                        "proof",
-                                        "ID FILE",
-                                        "Write a proof of a decision to a file, for `mycelium verify-proof`",
-                                        2,
-                                        2),
-                                Command.of("evidence", "", "List proofs that a validator equivocated", 0, 0)))
-                .allow(Access.READ_ONLY, "status", "validators", "votes", "refused", "decisions", "evidence")
-                .usesKey("vote", "propose")
-                .localOnly("propose", "proof")
-                .answers("{problem, ...}", "status")
-                .answers(
-                        "[node, peer, heard:flag, score:number, agreed:integer, against:integer, absent:integer, "
-                                + "state]",
-                        "validators")
-                .answers(
-                        "[id, kind, key, number:integer, yes:texts, no:texts, needed:integer, proposed by, "
-                                + "detail:texts]",
-                        "votes")
-                .answers("[id, kind, key, time:time?, proposed by, outcome, detail:texts]", "refused")
-                .answers("[id, kind, key, state]", "decisions")
-                .answers("[validator, peer, epoch, what]", "evidence");
+                "bft",
+                query("status", "Show this node's role in consensus, and its problems", "Validators")
+                        .answers("{problem, ...}")
+                        .runs(_ -> status(NetworkIdentity.needed(quorum))),
+                query("validators", "List the validators with their state and voting record", "Validators")
+                        .answers("[node, peer, heard:flag, score:number, agreed:integer, against:integer, "
+                                + "absent:integer, state]")
+                        .runs(_ -> validators(NetworkIdentity.needed(quorum))),
+                query("evidence", "List proofs that a validator equivocated", "Validators")
+                        .answers("[validator, peer, epoch, what]")
+                        .runs(_ -> evidence(consensus())),
+                query("votes", "List the open proposals with their votes", "Proposals")
+                        .answers("[id, kind, key, number:integer, yes:texts, no:texts, needed:integer, "
+                                + "proposed by, detail:texts]")
+                        .runs(_ -> tables(consensus()).open()),
+                query("refused", "List rejected and superseded proposals, newest first", "Proposals")
+                        .answers("[id, kind, key, time:time?, proposed by, outcome, detail:texts]")
+                        .runs((a, out) -> refused(consensus(), a, out)),
+                Command.named("vote", "Cast this validator's vote on a proposal")
+                        .topic("Proposals")
+                        .details("A later vote replaces an earlier one.")
+                        .argument("VOTE", keyword("yes", "no"), "The vote")
+                        .argument("ID", "At least four digits of an ID from `bft votes`")
+                        .usesKey()
+                        .example("yes 3fa9")
+                        .runs(a -> vote(consensus(), a.is("VOTE", "yes"), a.text("ID"))),
+                Command.named("propose", "Submit a statement for the validators to vote on")
+                        .topic("Proposals")
+                        .argument("KIND", "The statement's kind")
+                        .argument("KEY", "The statement's key within its kind")
+                        .argument("FILE", PATH, "File with its content, or - for standard input")
+                        .usesKey()
+                        .example("note budget budget.txt")
+                        .runs(this::propose),
+                query("decisions", "List the decisions, newest first", "Decisions")
+                        .answers("[id, kind, key, state]")
+                        .runs((a, out) -> decisions(consensus(), a, out)),
+                Command.named("proof", "Write the proof of a decision to a file")
+                        .topic("Decisions")
+                        .details("`mycelium verify-proof` checks it without a node.")
+                        .argument("ID", "At least four digits of an ID from `bft decisions`")
+                        .argument("FILE", PATH, "The file to write")
+                        .example("3fa9 decision.proof")
+                        .runs(a -> proof(consensus(), a.text("ID"), a.file("FILE"))));
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        QuorumStatus status = NetworkIdentity.needed(quorum);
-        Consensus here = status.consensus();
-        return switch (command) {
-            case "status" -> status(status);
-            case "validators" -> validators(status);
-            case "votes" -> tables(here).open();
-            case "refused" -> refused(here, a, out);
-            case "vote" -> vote(here, a.word(0), a.word(1));
-            case "propose" -> propose(a);
-            case "decisions" -> decisions(here, a, out);
-            case "proof" -> proof(here, a.word(0), a.path(1));
-            case "evidence" -> evidence(here);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private static CommandBuilder query(String name, String summary, String topic) {
+        return Command.named(name, summary).topic(topic).access(Access.READ_ONLY);
+    }
+
+    private Consensus consensus() {
+        return NetworkIdentity.needed(quorum).consensus();
     }
 
     @Override
@@ -190,7 +179,7 @@ public final class BftCommands implements CommandGroup {
                             .map(this::name)
                             .toList());
             if (now.validator().stopped().isEmpty()) {
-                Simplex.Status status = now.validator().status().get(SECONDS, TimeUnit.SECONDS);
+                Simplex.Status status = now.validator().status().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 values.put("view", status.view());
                 values.put("leader", name(validators.keys().get(status.leader())));
                 values.put("height", status.decided().height());
@@ -233,16 +222,13 @@ public final class BftCommands implements CommandGroup {
         return tables(here).refused(refusals.all());
     }
 
-    private static Object vote(Consensus here, String word, String id) throws Exception {
-        if (!word.equals("yes") && !word.equals("no")) {
-            throw new UsageException("A vote is yes or no, not %s: bft vote yes|no ID".formatted(word));
-        }
+    private static Object vote(Consensus here, boolean yes, String id) throws Exception {
         Open open = one(part(here).ledger().open(), one -> one.statement().hash(), id, "bft votes");
-        here.vote(open.statement().hash().toString(), word.equals("yes"));
+        here.vote(open.statement().hash().toString(), yes);
         return "Voted.";
     }
 
-    /// What has an id that begins so.
+    /// Finds the one item whose ID has this prefix.
     ///
     /// @param list the command that shows all
     private static <T> T one(List<T> all, Function<T, Hash> document, String id, String list) {
@@ -254,7 +240,7 @@ public final class BftCommands implements CommandGroup {
                         .toList();
         if (found.size() != 1) {
             throw new IllegalArgumentException(
-                    "%d ids begin with %s, of which %d digits at least are needed; `%s` shows them."
+                    "%d IDs match %s: expected a unique prefix of at least %d digits. See `%s`."
                             .formatted(found.size(), id, LEAST_PREFIX, list));
         }
         return found.getFirst();
@@ -282,8 +268,8 @@ public final class BftCommands implements CommandGroup {
 
     private Object propose(Arguments a) throws Exception {
         Statements said = NetworkIdentity.needed(statements);
-        said.publish(a.word(0), a.word(1), a.contentOf(a.word(2), TextFile.DEFAULT_LIMIT), LIFE);
-        return said.told(a.word(0), a.word(1));
+        said.publish(a.text("KIND"), a.text("KEY"), a.contentOf(a.text("FILE"), TextFile.DEFAULT_LIMIT), LIFE);
+        return said.told(a.text("KIND"), a.text("KEY"));
     }
 
     private Object evidence(Consensus here) {

@@ -1,7 +1,5 @@
 package network.mycelium.ram.provider.command;
 
-import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -12,6 +10,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
@@ -22,7 +21,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// `ram:` guests that are replicated, and copies that are kept.
+/// `ram:` commands on replicated VMs and their standbys.
 @Component
 public final class RamCommands implements CommandGroup {
     private final Ram ram;
@@ -38,40 +37,39 @@ public final class RamCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "ram",
-                        List.of(
-                                Command.of("status", "", "Guests of this node that have a copy elsewhere", 0, 0),
-                                Command.of("copies", "", "Copies of other nodes' guests", 0, 0),
-                                Command.of("migrate", "GUEST", "Have a guest go on where its copy is", 1, 1),
-                                Command.of("pause", "GUEST", "Have a guest go on without a copy for a while", 1, 1),
-                                Command.of("resume", "GUEST", "Copy a guest again whose replication is paused", 1, 1)))
-                .allow(Access.READ_ONLY, "status", "copies")
-                .answers(
-                        "[guest, state, backup, epochs:integer, lag ms:number, changed bytes:integer,"
-                                + " pause p50 ms:number, pause p95 ms:number, held p50 ms:number, held p99 ms:number, sent bytes:integer,"
-                                + " throttle:number, pages]",
-                        "status")
-                .answers("[guest, primary, epochs:integer]", "copies");
+                        Command.named("status", "List the VMs of this node that are replicated to a standby")
+                                .access(Access.READ_ONLY)
+                                .answers("[guest, state, backup, epochs:integer, lag ms:number, changed bytes:integer,"
+                                        + " pause p50 ms:number, pause p95 ms:number, held p50 ms:number,"
+                                        + " held p99 ms:number, sent bytes:integer, throttle:number, pages]")
+                                .runs(_ -> status()),
+                        Command.named("copies", "List the standbys that this node keeps for VMs of other nodes")
+                                .alias("standbys")
+                                .access(Access.READ_ONLY)
+                                .answers("[guest, primary, epochs:integer]")
+                                .runs(_ -> copies()),
+                        onGuest("migrate", "Live-migrate a VM to its standby node")
+                                .runs(a -> {
+                                    replica(guest(a)).migrate();
+                                    return "Migration started. The VM resumes on its standby node.";
+                                }),
+                        onGuest("pause", "Pause the replication of a VM")
+                                .details("The VM keeps running, but cannot fail over.")
+                                .runs(a -> {
+                                    ram.pause(guest(a));
+                                    return "Replication is paused. The VM is not protected, and its output is not buffered.";
+                                }),
+                        onGuest("resume", "Resume the replication of a VM").runs(a -> {
+                            ram.resume(guest(a));
+                            return "Replication resumed.";
+                        }))
+                .topic("VM replication");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws IOException {
-        return switch (command) {
-            case "status" -> status();
-            case "copies" -> copies();
-            case "migrate" -> {
-                replica(guest(a.word(0))).migrate();
-                yield "It goes on there in a moment.";
-            }
-            case "pause" -> {
-                ram.pause(guest(a.word(0)));
-                yield "It is not protected, and what it sends is not held.";
-            }
-            case "resume" -> {
-                ram.resume(guest(a.word(0)));
-                yield "It is copied again.";
-            }
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private static CommandBuilder onGuest(String name, String summary) {
+        return Command.named(name, summary)
+                .argument("GUEST", "The VM's deployment, or its name in `ram status`")
+                .example("db");
     }
 
     @Override
@@ -82,7 +80,8 @@ public final class RamCommands implements CommandGroup {
     }
 
     /// A VM's guest name is its deployment's name and a hash. The hash may be left out where that is unambiguous.
-    private String guest(String name) {
+    private String guest(Arguments a) {
+        String name = a.text("GUEST");
         List<String> matching = ram.replicas().stream()
                 .map(Replica::guest)
                 .filter(guest -> guest.equals(name) || guest.matches(Pattern.quote(name) + "-[0-9a-f]{8}"))
@@ -95,8 +94,7 @@ public final class RamCommands implements CommandGroup {
                 .filter(replica -> replica.guest().equals(guest))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "No guest %s of this node has a copy elsewhere; `ram status` names those that have."
-                                .formatted(guest)));
+                        "This node has no VM %s with a standby. See `ram status`.".formatted(guest)));
     }
 
     private Object status() {
