@@ -25,14 +25,14 @@ import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.Texts;
 import network.mycelium.component.director.statement.Versions;
 import network.mycelium.repository.RepositoryIndex.Source;
+import network.mycelium.support.rate.Backoff;
 
 /// Brings this node to what is wanted: a lease for each component that should run here, none for the others.
 /// What fails is tried again, later each time, and at once when other indexes are there, for a directive may
 /// come sooner than the index that it needs; it keeps nothing from the others. One thread at a time.
 final class Reconciler {
     private static final Logger LOG = System.getLogger(Reconciler.class.getName());
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     /// Told when what is wanted does not work here.
     interface Failed {
@@ -166,8 +166,7 @@ final class Reconciler {
     private void fail(Assignment wanted, String problem) {
         Failure before = failures.get(wanted.component());
         boolean again = before != null && before.isOf(wanted);
-        Duration twice = again ? before.pause.multipliedBy(2) : FIRST_RETRY;
-        Duration pause = twice.compareTo(LAST_RETRY) < 0 ? twice : LAST_RETRY;
+        Duration pause = BACKOFF.next(again ? before.pause : Duration.ZERO);
         long at = nanos.getAsLong() + pause.toNanos();
         failures.put(wanted.component(), new Failure(wanted, problem, at, pause, indexes.get(), false));
         LOG.log(Level.WARNING, "{0} is directed to run here and does not: {1}", wanted.spec(), problem);
@@ -185,7 +184,7 @@ final class Reconciler {
         String problem =
                 "it ran and was taken back to %s here; `component history %s` says why. It is not tried again until something else is directed"
                         .formatted(loaded.getFirst().version(), wanted.component());
-        failures.put(wanted.component(), new Failure(wanted, problem, 0, LAST_RETRY, indexes.get(), true));
+        failures.put(wanted.component(), new Failure(wanted, problem, 0, BACKOFF.max(), indexes.get(), true));
         LOG.log(Level.WARNING, "{0}: {1}", wanted.spec(), problem);
         listener.failed(wanted, problem);
         return true;

@@ -14,6 +14,7 @@ import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
+import network.mycelium.support.rate.Backoff;
 
 /// Looks after the components on one thread: restarts those that fail, with a growing delay; falls back to the
 /// previous version or quarantines what keeps failing; unloads what nobody has held for the linger time, or at
@@ -27,7 +28,7 @@ final class Supervisor implements AutoCloseable {
     static final String CAUSE = "supervisor";
 
     private static final long TICK_MILLIS = 1000;
-    private static final long MAX_RESTART_DELAY_MILLIS = 60_000;
+    private static final Duration MAX_RESTART_DELAY = Duration.ofMinutes(1);
 
     /// What it looks after. All but [#fetchMissing] is called under the lock of the changes.
     interface Ward {
@@ -182,8 +183,9 @@ final class Supervisor implements AutoCloseable {
             return;
         }
         if (runtime.nextRestart() == 0) {
-            long delay = config.get().restart_delay_millis() << Math.min(runtime.restarts(), 16);
-            runtime.nextRestart(now + Math.min(delay, MAX_RESTART_DELAY_MILLIS));
+            var backoff =
+                    new Backoff(Duration.ofMillis(Math.max(0, config.get().restart_delay_millis())), MAX_RESTART_DELAY);
+            runtime.nextRestart(now + backoff.delay(runtime.restarts()).toMillis());
         }
         if (now < runtime.nextRestart()) {
             return;

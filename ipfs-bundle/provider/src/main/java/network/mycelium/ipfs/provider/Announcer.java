@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.ipfs.store.Pins;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.rate.Backoff;
 
 /// Tells others which pins this node has: each when it is made, and all of them now and then, since that is forgotten.
 /// What is below a pin is found by way of its root.
@@ -21,14 +22,14 @@ final class Announcer {
     /// After nobody took one for the first time; each time it takes twice as long, up to an hour.
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
-    private static final long MOST = Duration.ofHours(1).toNanos();
+    private static final Duration MOST = Duration.ofHours(1);
     /// Pins that wait; more of them are told with all others.
     private static final int MAX_WAITING = 10_000;
 
     private final Pins pins;
     private final ContentRouting routing;
-    private final Duration again;
-    private long delay;
+    private final Backoff backoff;
+    private int retries;
     private final BlockingQueue<Cid> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread = Thread.ofVirtual().name("ipfs-announce").unstarted(this::run);
     /// When all are told next, by [System#nanoTime].
@@ -41,8 +42,7 @@ final class Announcer {
     Announcer(Pins pins, ContentRouting routing, Duration again) {
         this.pins = pins;
         this.routing = routing;
-        this.again = again;
-        this.delay = again.toNanos();
+        this.backoff = new Backoff(again, MOST);
     }
 
     void start() {
@@ -76,12 +76,11 @@ final class Announcer {
     private boolean tell(Cid cid) {
         try {
             routing.provide(cid);
-            delay = again.toNanos();
+            retries = 0;
             return !thread.isInterrupted();
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "nobody was told of {0}: {1}", cid, e.getMessage());
-            next = System.nanoTime() + delay;
-            delay = Math.min(MOST, 2 * delay);
+            next = System.nanoTime() + backoff.delay(retries++).toNanos();
             return false;
         }
     }

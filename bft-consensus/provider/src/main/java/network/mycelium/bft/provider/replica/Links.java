@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import network.mycelium.bft.core.message.Message;
 import network.mycelium.bft.core.message.MessageCodec;
@@ -14,15 +15,18 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.support.rate.TokenBucket;
 
 /// The streams of an epoch: one to each peer and one from each. Validators have their places as numbers; who only looks
 /// on gets the next free one when it is heard first.
 ///
 /// A peer that asks too much is not answered, and one that sends more than this node takes in has to wait: see
-/// [#MAX_PENDING] and [Questions].
+/// [#MAX_PENDING] and [#QUERIES_PER_SECOND].
 final class Links implements AutoCloseable {
     /// Of one peer, in KiB: messages that were read and not yet looked at.
     static final int MAX_PENDING = 8 << 10;
+    /// Of one peer; further ones are dropped. A query costs its sender nothing, and a response may be a megabyte.
+    private static final int QUERIES_PER_SECOND = 100;
 
     /// A block, or the blocks under one certificate.
     private static final int MAX_MESSAGE = 4 << 20;
@@ -109,7 +113,8 @@ final class Links implements AutoCloseable {
     }
 
     private void read(int from, InputStream in) throws IOException, InterruptedException {
-        var questions = new Questions(System.nanoTime());
+        var queries =
+                new TokenBucket(QUERIES_PER_SECOND, 2 * QUERIES_PER_SECOND, TimeUnit.NANOSECONDS, System.nanoTime());
         var room = new Semaphore(MAX_PENDING);
         for (byte[] bytes = Delimited.readOrEnd(in, MAX_MESSAGE);
                 bytes != null;
@@ -120,7 +125,10 @@ final class Links implements AutoCloseable {
             } catch (IllegalArgumentException e) {
                 throw new IOException("validator %d sends what is no message: %s".formatted(from, e.getMessage()), e);
             }
-            if (questions.isAllowed(message, System.nanoTime())) {
+            boolean isQuery = message instanceof Message.Standing
+                    || message instanceof Message.Fetch
+                    || message instanceof Message.CatchUp;
+            if (!isQuery || queries.tryTake(System.nanoTime())) {
                 int size = 1 + (bytes.length >> 10);
                 room.acquire(size);
                 receiver.receive(from, message, () -> room.release(size));

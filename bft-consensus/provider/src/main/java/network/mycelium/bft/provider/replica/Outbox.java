@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.support.rate.Backoff;
 
 /// What waits to be sent to one peer, on a stream that is open while there is something to say. Nobody waits for a slow
 /// peer: beyond a bound the oldest messages are dropped, for the protocol says again what still counts.
@@ -24,8 +25,7 @@ public final class Outbox implements AutoCloseable {
     private static final int TURN_BYTES = 256 << 10;
 
     private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final long SHORTEST_PAUSE = 20;
-    private static final long LONGEST_PAUSE = 1_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
     private static final Logger LOG = System.getLogger(Outbox.class.getName());
 
     /// Lets time pass.
@@ -77,20 +77,19 @@ public final class Outbox implements AutoCloseable {
     }
 
     private void run() {
-        long next = SHORTEST_PAUSE;
+        int retries = 0;
         try {
             for (byte[] turn = next(); turn != null; turn = next()) {
                 try (Stream stream = host.open(peer, protocol)) {
                     for (; turn != null; turn = next()) {
                         stream.write(turn, 0, turn.length);
-                        next = SHORTEST_PAUSE;
+                        retries = 0;
                     }
                     return;
                 } catch (IOException e) {
                     LOG.log(Level.DEBUG, "nothing gets to {0}: {1}", peer, e.getMessage());
                     forget();
-                    pause.millis(next);
-                    next = Math.min(2 * next, LONGEST_PAUSE);
+                    pause.millis(BACKOFF.delay(retries++).toMillis());
                 }
             }
         } catch (InterruptedException e) {

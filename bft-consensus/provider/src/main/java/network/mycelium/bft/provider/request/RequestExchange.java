@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.support.rate.TokenBucket;
 
 /// Brings requests to all validators, and takes those of members here. Who asks is known by its connection, so nobody
 /// sends in another one's name. Safe from any thread.
@@ -28,8 +30,6 @@ public final class RequestExchange implements AutoCloseable {
     private static final int MAX_REQUEST = Statement.MAX_SIZE + 1024;
     /// Of one member each second: more have to wait. A signature costs a twentieth of a millisecond.
     private static final int EACH_SECOND = 500;
-
-    private static final long SECOND = 1_000_000_000;
 
     private final Host host;
     private final Supplier<Optional<Part>> part;
@@ -69,16 +69,14 @@ public final class RequestExchange implements AutoCloseable {
         if (!admitted.test(peer)) {
             throw new IOException("%s may ask validators for nothing: that takes the access standard".formatted(peer));
         }
-        long next = System.nanoTime() - SECOND;
+        var rate = new TokenBucket(EACH_SECOND, EACH_SECOND, TimeUnit.NANOSECONDS, System.nanoTime());
         for (byte[] bytes = Delimited.readOrEnd(stream.input(), MAX_REQUEST);
                 bytes != null;
                 bytes = Delimited.readOrEnd(stream.input(), MAX_REQUEST)) {
             take(peer, bytes);
             long now = System.nanoTime();
-            next = Math.max(next - now, -SECOND) + now + SECOND / EACH_SECOND;
-            if (next - now > 0) {
-                LockSupport.parkNanos(next - now);
-            }
+            rate.take(1, now);
+            LockSupport.parkNanos(rate.delay(0, now));
         }
     }
 

@@ -11,6 +11,7 @@ import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.component.fence.FencingException.Kind;
+import network.mycelium.support.rate.Backoff;
 
 /// One component that runs once in the network: while this node lacks its fence nobody starts it here, and when the
 /// fence ends it is stopped at once, whatever else this node does. Thread-safe; what is slow for one component is so
@@ -164,8 +165,7 @@ final class FencedComponent {
     }
 
     private synchronized void refused(String why, Duration longest) {
-        Duration next = pause.isZero() ? FIRST_PAUSE : pause.multipliedBy(2);
-        pause = next.compareTo(longest) < 0 ? next : longest;
+        pause = new Backoff(FIRST_PAUSE, longest).next(pause);
         refusedNanos = nanos.getAsLong();
         if (wanted && !why.equals(problem)) {
             problem = why;

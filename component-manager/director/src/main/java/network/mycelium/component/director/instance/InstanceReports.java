@@ -18,6 +18,7 @@ import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.InstanceCodec.Key;
 import network.mycelium.component.director.statement.Texts;
+import network.mycelium.support.rate.Backoff;
 
 /// What this node says of its instances, and of those that it could not run. One thread at a time.
 final class InstanceReports {
@@ -26,8 +27,7 @@ final class InstanceReports {
     /// A component that could not be loaded by then will hardly be.
     private static final Duration LOAD = Duration.ofSeconds(20);
     /// For how long a node says that it cannot run an instance, doubled each time: meanwhile others are tried first.
-    private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
-    private static final Duration LAST_PAUSE = Duration.ofHours(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
 
     private record Start(String revision, long atNanos) {}
 
@@ -76,8 +76,7 @@ final class InstanceReports {
         if (before != null && before.untilNanos - now > 0) {
             return;
         }
-        Duration twice = before == null ? FIRST_PAUSE : before.pause.multipliedBy(2);
-        Duration pause = twice.compareTo(LAST_PAUSE) < 0 ? twice : LAST_PAUSE;
+        Duration pause = BACKOFF.next(before == null ? Duration.ZERO : before.pause);
         refusals.put(
                 running.component(), new Refusal(running.version(), running.problem(), now + pause.toNanos(), pause));
     }

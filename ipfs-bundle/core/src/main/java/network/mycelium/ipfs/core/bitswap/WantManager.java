@@ -1,5 +1,6 @@
 package network.mycelium.ipfs.core.bitswap;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import network.mycelium.ipfs.core.bitswap.Wanted.Reply;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.support.rate.Backoff;
 
 /// Decides who is asked for which block. Who had one block of a session is asked for the next ones at once, the fastest
 /// first, each for as many bytes as come in a quarter of a second. All connected peers are asked whether they have
@@ -24,7 +26,7 @@ public final class WantManager<S> {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     /// Connected peers have this time before others are looked for.
     private static final long FIND_AFTER = SECOND / 2;
-    private static final long LONGEST_ROUND = 30 * SECOND;
+    private static final Backoff ROUNDS = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
     /// Blocks that nobody waits for yet, and for which all peers are asked.
     private static final int MAX_SOUGHT_AHEAD = 64;
     private static final int MAX_RECENT = 4_096;
@@ -297,7 +299,7 @@ public final class WantManager<S> {
     private void seek(Wanted wanted, long now) {
         wanted.soughtAt = now;
         wanted.located = false;
-        wanted.nextRound = now + Math.min(SECOND << Math.min(wanted.rounds++, 6), LONGEST_ROUND);
+        wanted.nextRound = now + ROUNDS.delay(wanted.rounds++).toNanos();
         sought.add(wanted);
         sources.values().forEach(source -> askWhether(source, wanted, now));
     }

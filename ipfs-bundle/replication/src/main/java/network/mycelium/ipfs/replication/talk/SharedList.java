@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -22,6 +23,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.support.rate.TokenBuckets;
 
 /// The pages of all members on this node: what it tells itself, and what it heard. Its own are on the disk before
 /// anybody is told of them. Safe from any thread; calls may wait for the disk.
@@ -35,7 +37,9 @@ public final class SharedList {
     private final Envelopes envelopes;
     private final Log log;
     private final ToLongFunction<PeerId> budget;
-    private final Allowances allowances = new Allowances();
+    /// New pages of each member: 20 a second, and twice its whole list at once. A later sync brings what is dropped.
+    private final TokenBuckets<PeerId> allowances =
+            new TokenBuckets<>(20, 2.0 * (Page.SPACE + 1), TimeUnit.NANOSECONDS, Integer.MAX_VALUE);
     /// Guarded by this.
     private final Pages pages = new Pages();
 
@@ -160,7 +164,7 @@ public final class SharedList {
             if (mine == null || !mine.equals(Version.of(page, opened.payload()))) {
                 own.recover(page);
             }
-        } else if (most == 0 && !allowances.take(owner)) {
+        } else if (most == 0 && !allowances.of(owner, System.nanoTime()).tryTake(System.nanoTime())) {
             return false;
         }
         long allowed = isOwn ? Long.MAX_VALUE : most == 0 ? budget.applyAsLong(owner) : most;

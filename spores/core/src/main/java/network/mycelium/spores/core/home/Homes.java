@@ -1,5 +1,6 @@
 package network.mycelium.spores.core.home;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.rate.Backoff;
 
 /// The homes of a client: members that answer its questions. It has several, so that one may die.
 ///
@@ -29,8 +31,7 @@ public final class Homes {
     /// For one try.
     public static final long PATIENCE = 1_000;
 
-    static final long MAX_PAUSE = 64_000;
-    private static final long FIRST_PAUSE = 1_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final long FORGIVEN = 30_000;
     /// Members of one source; more are not looked at.
     private static final int MAX = 1_000;
@@ -49,7 +50,7 @@ public final class Homes {
 
     private final Map<Source, List<PeerId>> known = new EnumMap<>(Source.class);
     private final Map<PeerId, Long> failed = new HashMap<>();
-    private long pause;
+    private int retries;
     private long silentUntil;
 
     /// Replaces what one source names.
@@ -95,13 +96,12 @@ public final class Homes {
 
     /// Nobody of [#next] answered.
     public void allFailed(long now) {
-        pause = Math.clamp(2 * pause, FIRST_PAUSE, MAX_PAUSE);
-        silentUntil = now + pause;
+        silentUntil = now + BACKOFF.delay(retries++).toMillis();
     }
 
     /// A member is there: it is worth asking at once.
     public void connected() {
-        pause = 0;
+        retries = 0;
         silentUntil = 0;
     }
 }

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.latent.Evidence.Kind;
+import network.mycelium.support.rate.TokenBucket;
 
 /// The latent records that a node keeps. One thread at a time; times are milliseconds of a clock that never
 /// goes back, but for the one that is compared with what others say.
@@ -35,22 +37,11 @@ public final class LatentRecords {
     private static final class Kept {
         private SignedRecord said;
         private long until;
-        private double changes = BURST;
-        private long changed;
+        /// Limits how often its author may change it.
+        private final TokenBucket changes;
 
         Kept(long now) {
-            this.changed = now;
-        }
-
-        /// Whether its author may change it once more.
-        boolean mayChange(long now) {
-            changes = Math.min(BURST, changes + (now - changed) * CHANGES_PER_SECOND / SECOND);
-            changed = now;
-            if (changes < 1) {
-                return false;
-            }
-            changes--;
-            return true;
+            this.changes = new TokenBucket(CHANGES_PER_SECOND, BURST, TimeUnit.MILLISECONDS, now);
         }
     }
 
@@ -123,7 +114,7 @@ public final class LatentRecords {
         }
         SignedRecord old = before.said;
         if (told.outranks(old)) {
-            if (!before.mayChange(now)) {
+            if (!before.changes.tryTake(now)) {
                 return tampered(Kind.PATTERN, told.author(), "it changes more often than anything does", old, told);
             }
             before.said = told;

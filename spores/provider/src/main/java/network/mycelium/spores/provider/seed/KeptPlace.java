@@ -15,6 +15,7 @@ import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.SeedSpores.Content;
 import network.mycelium.identity.SeedSpores.SeedSpore;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.rate.Backoff;
 
 /// One place at which the seed spore is kept right. Of many nodes that see what is wrong there, the heaviest
 /// writes first and the others find it done. [#look] comes from one thread at a time; all else may come from any.
@@ -29,7 +30,7 @@ final class KeptPlace {
     /// After so long what is there is read again, for somebody may have damaged it.
     static final Duration READ_AGAIN = Duration.ofMinutes(10);
 
-    private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(5), READ_AGAIN);
     private static final Logger LOG = System.getLogger(KeptPlace.class.getName());
 
     private final URI place;
@@ -38,7 +39,7 @@ final class KeptPlace {
     private Optional<Instant> wrongSince = Optional.empty();
     private Instant next = Instant.MIN;
     private Instant readAgain = Instant.MIN;
-    private Duration wait = FIRST_WAIT;
+    private int retries;
 
     KeptPlace(URI place) {
         this.place = place;
@@ -82,7 +83,7 @@ final class KeptPlace {
             there = seeds.write(place, authorization, change);
             next = now.plus(PAUSE);
             problem = "";
-            wait = FIRST_WAIT;
+            retries = 0;
             readAgain = now.plus(READ_AGAIN);
             seekOthers(neighbourhood, heard);
         } catch (IdentityException e) {
@@ -90,8 +91,7 @@ final class KeptPlace {
                 LOG.log(Level.WARNING, e.getMessage());
             }
             problem = e.getMessage();
-            next = now.plus(wait);
-            wait = wait.multipliedBy(2).compareTo(READ_AGAIN) < 0 ? wait.multipliedBy(2) : READ_AGAIN;
+            next = now.plus(BACKOFF.delay(retries++));
         }
     }
 

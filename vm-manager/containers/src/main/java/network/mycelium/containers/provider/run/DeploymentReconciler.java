@@ -17,6 +17,7 @@ import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.secret.Handed;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.support.rate.Backoff;
 
 /// One deployment on this node: a thread that makes what runs what should run. Two containers of it are there while one
 /// takes the other's place.
@@ -32,8 +33,7 @@ final class DeploymentReconciler {
 
     private static final Duration SOON = Duration.ofMillis(250);
     private static final Duration STAND_BY = Duration.ofSeconds(1);
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final int MOST_DOUBLED = 6;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
 
     private final String instance;
     private final Maker maker;
@@ -364,8 +364,7 @@ final class DeploymentReconciler {
     }
 
     private Duration failed(State state, String problem, String document) {
-        failures++;
-        Duration delay = FIRST_RETRY.multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLED));
+        Duration delay = BACKOFF.delay(failures++);
         retry = System.nanoTime() + delay.toNanos();
         if (!problem.equals(health.problem())) {
             LOG.log(Level.WARNING, "{0} does not start here: {1}", instance, problem);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.spec.Health;
+import network.mycelium.support.rate.Backoff;
 
 /// Checks one run of a program again and again, until its thread is interrupted.
 public record HealthMonitor(Health health, Checkup checkup, Consumer<Condition> changes) implements Runnable {
@@ -37,7 +38,7 @@ public record HealthMonitor(Health health, Checkup checkup, Consumer<Condition> 
                 }
                 if (starting && !succeeded) {
                     Thread.sleep(pause);
-                    pause = Collections.min(List.of(pause.multipliedBy(2), longest()));
+                    pause = new Backoff(FIRST, longest()).next(pause);
                 } else {
                     Thread.sleep(health.interval());
                 }

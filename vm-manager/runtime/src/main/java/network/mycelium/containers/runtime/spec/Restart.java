@@ -1,6 +1,7 @@
 package network.mycelium.containers.runtime.spec;
 
 import java.time.Duration;
+import network.mycelium.support.rate.Backoff;
 
 /// Whether a program that ended is begun again, and after how long.
 ///
@@ -32,8 +33,7 @@ public record Restart(When when, Duration first, Duration most, Duration steady)
 
     /// @param before how many restarts there were since the program last ran steadily
     public Duration delay(int before) {
-        Duration delay = first.multipliedBy(1L << Math.min(before, 30));
-        return delay.compareTo(most) < 0 ? delay : most;
+        return new Backoff(first, most).delay(before);
     }
 
     /// @param failed whether it ended otherwise than by itself with 0

@@ -3,8 +3,10 @@ package network.mycelium.identity.core.swim;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Version;
+import network.mycelium.support.rate.TokenBuckets;
 
 /// Which words of members are news and genuine: the cheap questions first, so that a flood costs little more than
 /// asking
@@ -14,6 +16,8 @@ final class Intake {
     static final int MAX_FORGED = 32;
 
     static final double WORDS_PER_SECOND = 6;
+
+    private static final int MAX_LIMITED = 20_000;
     static final int BURST = 20;
     private static final int MAX_STRANGERS = 256;
 
@@ -24,7 +28,8 @@ final class Intake {
     private final Members members;
     private final News news;
     private final Signatures signatures;
-    private final RateLimit limits = new RateLimit(WORDS_PER_SECOND, BURST);
+    private final TokenBuckets<Long> limits =
+            new TokenBuckets<>(WORDS_PER_SECOND, BURST, TimeUnit.MILLISECONDS, MAX_LIMITED);
     private final Map<Long, Early> strangers = new LinkedHashMap<>();
     /// Last words of members that were dead when this node stopped: who recorded them revives nobody.
     private final Map<Long, Version> past = new LinkedHashMap<>();
@@ -61,7 +66,7 @@ final class Intake {
             }
             return false;
         }
-        return news.isAwaited(alive) || limits.allows(place, now) && isGenuine(alive, from, now);
+        return news.isAwaited(alive) || limits.of(place, now).delay(1, now) == 0 && isGenuine(alive, from, now);
     }
 
     /// Only what a member did say counts as its own.
@@ -70,7 +75,7 @@ final class Intake {
             from.forged++;
             return false;
         }
-        limits.count(alive.place(), now);
+        limits.of(alive.place(), now).take(1, now);
         return true;
     }
 }

@@ -1,6 +1,7 @@
 package network.mycelium.identity.provider.seed;
 
 import java.time.Duration;
+import network.mycelium.support.rate.Backoff;
 
 /// When a node that misses members looks into the seed spores: soon after it lost all of them, later where it
 /// lost some, and each time after twice as long, up to ten minutes. One thread at a time; times are of a clock
@@ -36,7 +37,7 @@ final class LookTimes {
             return false;
         }
         since = now;
-        wait = wait.multipliedBy(2).compareTo(LONGEST) < 0 ? wait.multipliedBy(2) : LONGEST;
+        wait = new Backoff(ALONE, LONGEST).next(wait);
         return true;
     }
 }

@@ -5,20 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.rate.Backoff;
 
 /// Which addresses of which peers wait after a failure, longer each time. For each peer by itself: a peer
 /// that tells another's address as its own, where it is then not found, keeps nobody from dialling that
 /// other. Safe from any thread.
 final class BackOffs {
-    private static final Duration FIRST = Duration.ofSeconds(5);
-    private static final Duration LAST = Duration.ofMinutes(5);
-    private static final int MAX_DOUBLINGS = 16;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
     /// Beyond, the one that failed first is forgotten.
     static final int MAX_REMEMBERED = 4096;
 
     private record Target(PeerId peer, Multiaddr address) {}
 
-    private record BackOff(int failures, long until) {}
+    private record BackOff(Duration delay, long until) {}
 
     /// The one that failed last is the last. Guarded by this.
     private final Map<Target, BackOff> all = new LinkedHashMap<>() {
@@ -31,9 +30,8 @@ final class BackOffs {
     synchronized void failed(PeerId peer, Multiaddr address) {
         var target = new Target(peer, address);
         BackOff old = all.remove(target);
-        int failures = old == null ? 1 : Math.min(old.failures() + 1, MAX_DOUBLINGS);
-        long wait = Math.min(FIRST.toNanos() << failures - 1, LAST.toNanos());
-        all.put(target, new BackOff(failures, System.nanoTime() + wait));
+        Duration delay = BACKOFF.next(old == null ? Duration.ZERO : old.delay());
+        all.put(target, new BackOff(delay, System.nanoTime() + delay.toNanos()));
     }
 
     synchronized void reached(PeerId peer, Multiaddr address) {
