@@ -15,7 +15,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
@@ -28,6 +27,7 @@ import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Secrets;
 import network.mycelium.shell.Orders;
 import network.mycelium.shell.Shell;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -52,9 +52,8 @@ public final class NetworkOrders implements Orders {
     private final Shell shell;
     private final Outcomes outcomes;
     private AutoCloseable listening = () -> {};
-    private final Thread thread;
+    private final ControlLoop loop = ControlLoop.every("orders", PERIOD, this::follow);
     private final SecureRandom random = new SecureRandom();
-    private volatile boolean closed;
     private volatile Shell.Call running;
 
     @Activate
@@ -69,50 +68,39 @@ public final class NetworkOrders implements Orders {
         this.statements = statements;
         this.shell = shell;
         this.outcomes = new Outcomes(Path.of(context.getProperty("mycelium.home"), "state", "network", "orders"));
-        this.thread = Thread.ofVirtual().name("orders").unstarted(this::run);
     }
 
     @Activate
     void activate() {
         listening = statements.listen(statement -> {
             if (statement.kind().equals(OrderCodec.KIND)) {
-                LockSupport.unpark(thread);
+                loop.wake();
             }
         });
-        thread.start();
+        loop.start();
     }
 
     @Deactivate
     void deactivate() throws Exception {
-        closed = true;
+        loop.close();
         listening.close();
         Shell.Call call = running;
         if (call != null) {
             call.cancel(CLOSED);
         }
-        LockSupport.unpark(thread);
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                for (Order order : orders()) {
-                    // Those before may have taken long: what its signers lost the say in meanwhile is not done.
-                    if (!closed
-                            && concernsThisNode(order)
-                            && !outcomes.isDone(order.id())
-                            && orders().stream().anyMatch(o -> o.id().equals(order.id()))) {
-                        carryOut(order);
-                    }
-                }
-                outcomes.prune(Instant.now());
-            } catch (IOException | RuntimeException e) {
-                LOG.log(Level.WARNING, "orders could not be followed; it is tried again", e);
-            }
-            if (!closed) {
-                LockSupport.parkNanos(PERIOD.toNanos());
+    private void follow() throws IOException {
+        for (Order order : orders()) {
+            // Those before may have taken long: what its signers lost the say in meanwhile is not done.
+            if (!loop.isClosed()
+                    && concernsThisNode(order)
+                    && !outcomes.isDone(order.id())
+                    && orders().stream().anyMatch(o -> o.id().equals(order.id()))) {
+                carryOut(order);
             }
         }
+        outcomes.prune(Instant.now());
     }
 
     private void carryOut(Order order) throws IOException {
@@ -126,7 +114,7 @@ public final class NetworkOrders implements Orders {
         var user = new Shell.User("order " + order.id(), signers, Access.FULL, Shell.Origin.ORDER);
         Shell.Call call = shell.begin(order.command(), InputStream.nullInputStream(), out, out, user);
         running = call;
-        if (closed) {
+        if (loop.isClosed()) {
             call.cancel(CLOSED);
         }
         int exit = call.await(MAX_RUN);

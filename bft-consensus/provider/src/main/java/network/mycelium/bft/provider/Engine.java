@@ -1,13 +1,11 @@
 package network.mycelium.bft.provider;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import network.mycelium.bft.core.ledger.Event;
@@ -39,16 +37,16 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Does what a node has to do for the consensus: a thread looks after it once a second, and whenever something changes.
 /// Safe from any thread.
 final class Engine implements EpochKeeper.Listener, AutoCloseable {
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
     /// Of a node that looks on and waits for an answer.
-    private static final long HURRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration HURRY = Duration.ofMillis(50);
 
     private static final long END_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final Logger LOG = System.getLogger(Engine.class.getName());
 
     /// Who may do what, by their peer ids.
     record Admitted(Predicate<PeerId> mayLookOn, Predicate<PeerId> mayAsk) {}
@@ -63,10 +61,9 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     private final RefusalLog refusals;
     private final LapseWatch lapses;
     private final BiConsumer<Part, OpenVotes> duties;
-    private final Thread thread;
+    private final ControlLoop loop = ControlLoop.adaptive("consensus", PERIOD, this::pass);
     private long repeated = System.nanoTime();
     private long asksToEnd = System.nanoTime() - END_AGAIN_NANOS;
-    private volatile boolean closed;
 
     /// @param duties what else is to be done each time
     Engine(
@@ -90,7 +87,6 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
         this.lapses = new LapseWatch(requests::submit, term, System::nanoTime);
         this.keeper = new EpochKeeper(host, quorum, logs, signatures, admitted.mayLookOn(), this);
         this.exchange = new RequestExchange(host, keeper::part, signatures, admitted.mayAsk());
-        this.thread = Thread.ofVirtual().name("consensus").unstarted(this::run);
     }
 
     private static long micros() {
@@ -102,7 +98,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     }
 
     Engine start() {
-        thread.start();
+        loop.start();
         return this;
     }
 
@@ -110,22 +106,16 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
         exchange.send(epoch, request);
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                keeper.look();
-                keeper.part().ifPresent(this::work);
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the consensus was not looked after; it is tried again", e);
-            }
-            boolean hurries = requests.isWaiting()
-                    && keeper.part().filter(part -> !part.isValidator()).isPresent();
-            LockSupport.parkNanos(hurries ? HURRY_NANOS : PERIOD_NANOS);
-        }
+    private Duration pass() {
+        keeper.look();
+        keeper.part().ifPresent(this::work);
+        boolean hurries = requests.isWaiting()
+                && keeper.part().filter(part -> !part.isValidator()).isPresent();
+        return hurries ? HURRY : PERIOD;
     }
 
     private void work(Part part) {
-        if (System.nanoTime() - repeated >= PERIOD_NANOS) {
+        if (System.nanoTime() - repeated >= PERIOD.toNanos()) {
             repeated = System.nanoTime();
             requests.repeat();
         }
@@ -160,7 +150,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
 
     /// Something may be to be done.
     void wake() {
-        LockSupport.unpark(thread);
+        loop.wake();
     }
 
     @Override
@@ -198,9 +188,8 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        closed = true;
-        thread.interrupt();
-        thread.join();
+        loop.cancel();
+        loop.join();
         exchange.close();
         keeper.close();
     }

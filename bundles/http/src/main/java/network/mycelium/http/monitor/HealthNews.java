@@ -3,20 +3,17 @@ package network.mycelium.http.monitor;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import network.mycelium.node.event.NodeEvent;
 import network.mycelium.node.event.NodeEventListener;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Tells when the node's health changes, as events of kind `health`, while somebody reads events.
 final class HealthNews implements AutoCloseable {
     private final Health health;
     private final NodeEventListener listener;
     private final BooleanSupplier wanted;
-    private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("http health").factory());
+    private final ControlLoop loop;
     private Health.Finding last;
 
     /// @param wanted whether somebody reads
@@ -25,7 +22,7 @@ final class HealthNews implements AutoCloseable {
         this.health = health;
         this.listener = listener;
         this.wanted = wanted;
-        var _ = watch.scheduleWithFixedDelay(this::look, 0, period.toMillis(), TimeUnit.MILLISECONDS);
+        this.loop = ControlLoop.every("http health", period, this::look).start();
     }
 
     /// The first finding is told, too, if the node is not well.
@@ -45,6 +42,6 @@ final class HealthNews implements AutoCloseable {
 
     @Override
     public void close() {
-        watch.shutdownNow();
+        loop.cancel();
     }
 }

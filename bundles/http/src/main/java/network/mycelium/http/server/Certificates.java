@@ -25,12 +25,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.health.HealthCheck.Problem;
 import network.mycelium.node.text.TextFile;
+import network.mycelium.support.loop.ControlLoop;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /// The server's certificate and key, from PEM files; when these change they are read anew, within a few seconds. What
@@ -45,8 +43,8 @@ public final class Certificates implements AutoCloseable {
     private final Path certificate;
     private final Path key;
     private final SslContextFactory.Server factory = new SslContextFactory.Server();
-    private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("http certificate").factory());
+    private final ControlLoop loop =
+            ControlLoop.every("http certificate", LOOK, this::look).delayed();
     private String seen;
     private volatile String fingerprint;
     private volatile String problem;
@@ -58,7 +56,7 @@ public final class Certificates implements AutoCloseable {
         factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
         factory.setKeyStore(read());
         factory.setKeyStorePassword(PASSWORD);
-        var _ = watch.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        loop.start();
     }
 
     /// Those in a folder, made there at the first use.
@@ -199,6 +197,6 @@ public final class Certificates implements AutoCloseable {
 
     @Override
     public void close() {
-        watch.shutdownNow();
+        loop.cancel();
     }
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import network.mycelium.support.loop.ControlLoop;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
@@ -18,14 +18,14 @@ public final class ClientWatch implements AutoCloseable {
 
     private final SocketChannel channel;
     private final Thread worker = Thread.currentThread();
-    private final Thread watcher = Thread.ofVirtual().name("http client").unstarted(this::watch);
+    private final ControlLoop loop =
+            ControlLoop.every("http client", LOOK, this::look).delayed();
     private boolean spoke;
-    private boolean closed;
 
     /// @param request whose body was read to its end
     public ClientWatch(HttpServletRequest request) {
         channel = (SocketChannel) request.getAttribute(CHANNEL);
-        watcher.start();
+        loop.start();
     }
 
     /// Tells servlets by which channel a request came.
@@ -34,18 +34,10 @@ public final class ClientWatch implements AutoCloseable {
         request.setAttribute(CHANNEL, (end instanceof EndPoint.Wrapper tls ? tls.unwrap() : end).getTransport());
     }
 
-    private void watch() {
-        while (true) {
-            LockSupport.parkNanos(LOOK.toNanos());
-            synchronized (this) {
-                if (closed) {
-                    return;
-                }
-                if (hasGone()) {
-                    worker.interrupt();
-                    return;
-                }
-            }
+    private synchronized void look() {
+        if (!loop.isClosed() && hasGone()) {
+            worker.interrupt();
+            loop.close();
         }
     }
 
@@ -66,10 +58,7 @@ public final class ClientWatch implements AutoCloseable {
 
     /// From here on nobody is interrupted.
     @Override
-    public void close() {
-        synchronized (this) {
-            closed = true;
-        }
-        LockSupport.unpark(watcher);
+    public synchronized void close() {
+        loop.close();
     }
 }

@@ -5,10 +5,8 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import network.mycelium.support.loop.ControlLoop;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
@@ -26,15 +24,16 @@ final class RequestDeadline implements Connection.Listener, AutoCloseable {
 
     private final LongSupplier nanos;
     private final Map<Connection, Waiting> waiting = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("http deadline").factory());
+    private final ControlLoop loop = ControlLoop.every("http deadline", LOOK, this::look)
+            .on(Thread.ofPlatform().daemon())
+            .delayed();
 
     /// @param bytes that had come when it began to wait; -1 for the first request
     private record Waiting(long since, long bytes) {}
 
     RequestDeadline(LongSupplier nanos) {
         this.nanos = nanos;
-        var _ = watch.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        loop.start();
     }
 
     @Override
@@ -93,7 +92,7 @@ final class RequestDeadline implements Connection.Listener, AutoCloseable {
 
     @Override
     public void close() {
-        watch.shutdownNow();
+        loop.cancel();
         waiting.clear();
     }
 }

@@ -3,6 +3,7 @@ package network.mycelium.component.director;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Tells a heap that is full for good from one with garbage in it, soon enough: it looks several times a second, as a
 /// heap fills faster than anything else is looked at, and every thread that finds no memory may be the last of its
@@ -58,7 +59,7 @@ final class HeapGuard implements AutoCloseable {
     private byte[] reserve = new byte[RESERVE_BYTES];
     private boolean exhausted;
     private String found = "";
-    private Thread watch;
+    private ControlLoop watch;
 
     HeapGuard() {
         this(new OfThisProcess(), System::nanoTime);
@@ -74,25 +75,21 @@ final class HeapGuard implements AutoCloseable {
     ///
     /// @param alarm called from another thread when the heap is full
     synchronized void watch(Runnable alarm) {
-        watch = Thread.ofPlatform().daemon().name("heap-guard").start(() -> {
-            try {
-                while (true) {
-                    Thread.sleep(LOOK);
-                    if (look()) {
-                        alarm.run();
-                    }
-                }
-            } catch (InterruptedException e) {
-                // That is how it is closed.
-                return;
+        ControlLoop.Pass check = () -> {
+            if (look()) {
+                alarm.run();
             }
-        });
+        };
+        watch = ControlLoop.every("heap-guard", LOOK, check)
+                .on(Thread.ofPlatform().daemon())
+                .delayed()
+                .start();
     }
 
     @Override
     public synchronized void close() {
         if (watch != null) {
-            watch.interrupt();
+            watch.close();
         }
     }
 

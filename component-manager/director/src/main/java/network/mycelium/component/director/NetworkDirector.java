@@ -50,6 +50,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.node.event.NodeEventListener;
 import network.mycelium.node.status.NodeStatus;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -67,6 +68,9 @@ import org.osgi.service.metatype.annotations.Designate;
 @Designate(ocd = DirectorConfig.class)
 public final class NetworkDirector implements Director {
     private static final Logger LOG = System.getLogger(NetworkDirector.class.getName());
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    /// A directive makes every member report at nearly the same time. One pass serves many of these reports.
+    private static final Duration GATHER = Duration.ofMillis(250);
 
     private final Host host;
     private final NetworkIdentity identity;
@@ -93,7 +97,7 @@ public final class NetworkDirector implements Director {
     private final long booted;
     /// There while this node belongs to a network.
     private final Path genesis;
-    private final ReconcileLoop looks;
+    private final ControlLoop loop = ControlLoop.every("director", PERIOD, this::reconcile);
     private final long startedNanos = System.nanoTime();
     private final List<AutoCloseable> listening = new ArrayList<>();
     private final DirectionNews news = new DirectionNews();
@@ -130,7 +134,6 @@ public final class NetworkDirector implements Director {
             @Reference NodeLedger ledger) {
         this.ledger = ledger;
         this.host = host;
-        this.looks = new ReconcileLoop(this::look, heap::exhausted);
         this.identity = identity;
         this.statements = statements;
         this.desired = new DesiredState(statements);
@@ -141,12 +144,12 @@ public final class NetworkDirector implements Director {
         Path state = Path.of(context.getProperty("mycelium.home"), "state");
         this.genesis = state.resolve("network/genesis");
         this.maintenance = new Maintenance(state.resolve("maintenance"), InstantSource.system());
-        this.fenced = new FencedComponents(fencing, this.directedComponents, looks::now, System::nanoTime);
+        this.fenced = new FencedComponents(fencing, this.directedComponents, loop::wake, System::nanoTime);
         this.reconciler = new Reconciler(manager, indexes::sources, this::failed, System::nanoTime);
         this.applier = new OutcomeApplier(reconciler, this.directedComponents);
         this.observed = new ObservedState(host.id(), identity, presence, roles, maintenance::until);
         this.publisher = new DirectivePublisher(
-                statements, desired, observed, indexes, directedComponents, ledger::view, looks::isClosed);
+                statements, desired, observed, indexes, directedComponents, ledger::view, loop::isClosed);
         this.config = config;
         LongSupplier patience =
                 () -> 1000L * Math.clamp(this.config.patience_seconds(), 0, DirectorConfig.MAX_PATIENCE);
@@ -161,17 +164,27 @@ public final class NetworkDirector implements Director {
 
     @Activate
     void activate() {
-        listening.add(statements.listen(statement -> looks.now()));
-        listening.add(presence.listen(looks::soon));
-        listening.add(ledger.listen(looks::soon));
-        looks.start();
-        heap.watch(looks::now);
+        listening.add(statements.listen(statement -> loop.wake()));
+        listening.add(presence.listen(() -> loop.wakeSpaced(GATHER)));
+        listening.add(ledger.listen(() -> loop.wakeSpaced(GATHER)));
+        loop.start();
+        heap.watch(loop::wake);
     }
 
     /// Settings change while all goes on: what runs once keeps its fence.
     @Modified
     void modified(DirectorConfig changed) {
         config = changed;
+    }
+
+    private void reconcile() {
+        try {
+            look();
+        } catch (OutOfMemoryError e) {
+            // First, because logging needs memory too. The version that fills the heap must be rolled back.
+            heap.exhausted();
+            LOG.log(Level.WARNING, "this node has no memory left", e);
+        }
     }
 
     private void look() {
@@ -365,7 +378,7 @@ public final class NetworkDirector implements Director {
         try {
             maintenance.set(until);
             LOG.log(Level.INFO, "maintenance: {0}", until.map(Instant::toString).orElse("over"));
-            looks.now();
+            loop.wake();
         } catch (IOException e) {
             throw new RefusedException("Maintenance cannot be kept on disk: " + e, e);
         }
@@ -380,7 +393,8 @@ public final class NetworkDirector implements Director {
                 LOG.log(Level.WARNING, "a listener was not taken back", e);
             }
         }
-        looks.close();
+        loop.close();
+        loop.join();
         fenced.close();
         heap.close();
         rollouts.close();

@@ -2,14 +2,11 @@ package network.mycelium.ipfs.exchange;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.store.BlockStore;
@@ -20,6 +17,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Gets blocks from other nodes and gives them this node's, by bitswap 1.2 (ipfs/specs, bitswap-protocol.md); peers
 /// that speak 1.1 or 1.0 only are served too. Safe from any thread.
@@ -34,10 +32,8 @@ import network.mycelium.libp2p.multiformats.Cid;
 /// | wants, and bytes that nobody asked for, of one peer | 20,000 and 32 MiB a second | it waits |
 /// | wants of one peer | 1,024 | see [network.mycelium.ipfs.core.bitswap.DecisionEngine] |
 public final class Exchange implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Exchange.class.getName());
-
-    private static final long BUSY = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long IDLE = TimeUnit.SECONDS.toNanos(2);
+    private static final Duration BUSY = Duration.ofMillis(100);
+    private static final Duration IDLE = Duration.ofSeconds(2);
     private static final long LOOK_AROUND = TimeUnit.SECONDS.toNanos(5);
 
     private final Host host;
@@ -50,7 +46,8 @@ public final class Exchange implements AutoCloseable {
     private volatile Consumer<Cid> reads = cid -> {};
     private volatile Predicate<PeerId> readers = peer -> true;
     private volatile Predicate<PeerId> senders = peer -> true;
-    private Thread ticker;
+    private final ControlLoop loop = ControlLoop.adaptive("bitswap", BUSY, this::tick);
+    private long lookedAround = System.nanoTime();
     private volatile boolean running;
 
     /// Does nothing before [#start()].
@@ -59,9 +56,9 @@ public final class Exchange implements AutoCloseable {
     public Exchange(Host host, ContentRouting routing, BlockStore store) {
         this.host = host;
         this.store = store;
-        this.downloads = new Downloads(host, routing, store, partners, this::wake);
+        this.downloads = new Downloads(host, routing, store, partners, loop::wake);
         this.uploads =
-                new Uploads(host, store, partners, cid -> reads.accept(cid), peer -> readers.test(peer), this::wake);
+                new Uploads(host, store, partners, cid -> reads.accept(cid), peer -> readers.test(peer), loop::wake);
     }
 
     /// Begins to serve others, and to ask them.
@@ -95,7 +92,7 @@ public final class Exchange implements AutoCloseable {
             downloads.arrived(block);
         }));
         meetAll();
-        ticker = Thread.ofVirtual().name("bitswap").start(this::tick);
+        loop.start();
         return this;
     }
 
@@ -112,28 +109,16 @@ public final class Exchange implements AutoCloseable {
         }
     }
 
-    private void wake() {
-        LockSupport.unpark(ticker);
-    }
-
-    private void tick() {
-        long lookedAround = System.nanoTime();
-        while (running) {
-            LockSupport.parkNanos(this, downloads.isBusy() || uploads.isBusy() ? BUSY : IDLE);
-            try {
-                downloads.tick();
-                uploads.tick();
-                if (System.nanoTime() - lookedAround > LOOK_AROUND) {
-                    lookedAround = System.nanoTime();
-                    meetAll();
-                    downloads.closeIdle();
-                    uploads.closeIdle();
-                }
-            } catch (RuntimeException e) {
-                // One thing that goes wrong must not end all others.
-                LOG.log(Level.ERROR, "Bitswap could not look after its peers", e);
-            }
+    private Duration tick() {
+        downloads.tick();
+        uploads.tick();
+        if (System.nanoTime() - lookedAround > LOOK_AROUND) {
+            lookedAround = System.nanoTime();
+            meetAll();
+            downloads.closeIdle();
+            uploads.closeIdle();
         }
+        return downloads.isBusy() || uploads.isBusy() ? BUSY : IDLE;
     }
 
     /// Begins to read something: one session for all that belongs together, since who has one block of it mostly has
@@ -169,6 +154,7 @@ public final class Exchange implements AutoCloseable {
     @Override
     public void close() throws IOException {
         running = false;
+        loop.close();
         IOException failure = null;
         for (AutoCloseable registration : registrations) {
             try {
@@ -181,7 +167,6 @@ public final class Exchange implements AutoCloseable {
             }
         }
         registrations.clear();
-        wake();
         downloads.close();
         uploads.close();
         if (failure != null) {

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.Sha256;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
@@ -36,7 +36,7 @@ import network.mycelium.repository.peers.blob.BlobFetcher;
 import network.mycelium.repository.peers.blob.BlobProtocol;
 import network.mycelium.repository.peers.blob.BlobServer;
 import network.mycelium.repository.peers.blob.NearbyChunks;
-import network.mycelium.repository.peers.blob.Sha256;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -78,9 +78,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     /// A lock for each publisher.
     private final Map<String, Object> following = new ConcurrentHashMap<>();
     private final List<AutoCloseable> offers = new ArrayList<>();
-    private final Thread follower;
-    private volatile boolean wake;
-    private volatile boolean closed;
+    private final ControlLoop loop = ControlLoop.adaptive("network-repository", TRY_AGAIN, this::followAll);
 
     @Activate
     public PeerRepository(
@@ -145,18 +143,16 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         this.indexes = indexes;
         this.store = store;
         this.fetcher = new BlobFetcher(host, presence, home.resolve("cache/partial"));
-        this.follower = Thread.ofVirtual().name("network-repository").unstarted(this::followAll);
     }
 
     void start() {
         offers.add(host.handle(BlobProtocol.ID, new BlobServer(this::open, fetcher::underWay)));
         offers.add(statements.listen(statement -> {
             if (statement.kind().equals(ApprovedIndex.KIND)) {
-                wake = true;
-                LockSupport.unpark(follower);
+                loop.wake();
             }
         }));
-        follower.start();
+        loop.start();
     }
 
     private Optional<SeekableByteChannel> open(String sha256) throws IOException {
@@ -164,21 +160,12 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         return file == null ? store.open(sha256) : Optional.of(Files.newByteChannel(file));
     }
 
-    private void followAll() {
-        while (!closed) {
-            wake = false;
-            boolean all = true;
-            for (Statement statement : statements.of(ApprovedIndex.KIND)) {
-                all &= follow(statement.key());
-            }
-            if (!wake && !closed) {
-                if (all) {
-                    LockSupport.park();
-                } else {
-                    LockSupport.parkNanos(TRY_AGAIN.toNanos());
-                }
-            }
+    private Duration followAll() {
+        boolean all = true;
+        for (Statement statement : statements.of(ApprovedIndex.KIND)) {
+            all &= follow(statement.key());
         }
+        return all ? ControlLoop.UNTIL_WOKEN : TRY_AGAIN;
     }
 
     /// @return whether this node has the publisher's approved index now
@@ -348,10 +335,9 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        closed = true;
+        loop.close();
         // Else a slow member would hold up whoever waits for a fetch, and the node's stop with them.
         fetcher.close();
-        LockSupport.unpark(follower);
         for (AutoCloseable offer : offers) {
             try {
                 offer.close();
@@ -359,6 +345,6 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
                 LOG.log(Level.WARNING, "something was not taken back", e);
             }
         }
-        follower.join();
+        loop.join();
     }
 }

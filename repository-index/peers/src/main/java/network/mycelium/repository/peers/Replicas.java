@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.mycelium.identity.Rendezvous;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Keeps this node's share of the network's bundles, whether it runs them or not: each bundle lies on more than a third
 /// of the members that live, so any third of them may vanish. Who keeps what every node works out by itself. Its own
@@ -27,7 +27,7 @@ final class Replicas implements AutoCloseable {
     private final BundleStore store;
     private final long quota;
     private final long settleNanos;
-    private final Thread thread;
+    private final ControlLoop loop = ControlLoop.every("copies", PERIOD, this::look);
     private List<String> seen = List.of();
     private long seenSince = System.nanoTime();
     /// This node's share, and of what it was worked out.
@@ -35,7 +35,6 @@ final class Replicas implements AutoCloseable {
 
     private List<BundleRef> offered = List.of();
     private List<String> sharedBy = List.of();
-    private volatile boolean closed;
 
     /// @param living ids of the members that can keep bundles, this node among them
     /// @param bundles all that the network offers
@@ -54,11 +53,10 @@ final class Replicas implements AutoCloseable {
         this.store = store;
         this.quota = quota;
         this.settleNanos = settle.toNanos();
-        this.thread = Thread.ofVirtual().name("copies").unstarted(this::run);
     }
 
     Replicas start() {
-        thread.start();
+        loop.start();
         return this;
     }
 
@@ -66,20 +64,6 @@ final class Replicas implements AutoCloseable {
     static List<String> keepers(String sha256, Collection<String> members) {
         List<String> order = Rendezvous.order(sha256, members);
         return order.subList(0, Math.min(order.size(), order.size() / 3 + 1));
-    }
-
-    private void run() {
-        while (!closed) {
-            try {
-                look();
-            } catch (RuntimeException | OutOfMemoryError e) {
-                // Also without memory for it now: the thread must not end.
-                LOG.log(Level.WARNING, "this node's share of the bundles is not looked after; it tries again", e);
-            }
-            if (!closed) {
-                LockSupport.parkNanos(PERIOD.toNanos());
-            }
-        }
     }
 
     private void look() {
@@ -100,7 +84,7 @@ final class Replicas implements AutoCloseable {
             store.retain(OWNER, mine.stream().map(BundleRef::sha256).toList());
         }
         for (BundleRef ref : mine) {
-            if (!closed && !store.contains(ref.sha256())) {
+            if (!loop.isClosed() && !store.contains(ref.sha256())) {
                 fetch(ref);
             }
         }
@@ -138,8 +122,7 @@ final class Replicas implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        closed = true;
-        LockSupport.unpark(thread);
-        thread.join();
+        loop.close();
+        loop.join();
     }
 }

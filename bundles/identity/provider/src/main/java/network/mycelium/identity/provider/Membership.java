@@ -72,6 +72,7 @@ import network.mycelium.libp2p.Sealing;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.Topic;
 import network.mycelium.node.command.Access;
+import network.mycelium.support.loop.ControlLoop;
 
 /// This node as a member of one network, from when it joins or boots until it leaves or stops.
 final class Membership implements JoinProtocol.Issuer, AutoCloseable {
@@ -115,10 +116,10 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
     private final ContentKeys contentKeys;
     private final SealedDocuments sealed;
     private final Topic topic;
-    private final Thread ticking;
+    private final ControlLoop loop =
+            ControlLoop.every("network", TICK, this::tick).delayed();
     private final List<AutoCloseable> offers = new ArrayList<>();
     private volatile boolean leaving;
-    private volatile boolean closed;
 
     /// @param folder where all of it is kept, with the genesis document in it
     /// @param engines gives null while nothing has the validators vote
@@ -171,7 +172,6 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         this.clones = new CloneDetector(host, envelopes);
         this.status = new MembershipStatus(roster, statements, proof, exchange, clones, System.nanoTime());
         this.topic = pubSub.join("/mycelium/%s/statements".formatted(network.id()));
-        this.ticking = Thread.ofVirtual().name("network").unstarted(this::tick);
     }
 
     /// @throws IOException if it is of a network that this version cannot be in, which the message says
@@ -262,21 +262,12 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         renewal.start();
         clones.start();
         sealed.start();
-        ticking.start();
+        loop.start();
     }
 
-    private void tick() {
-        while (!closed) {
-            LockSupport.parkNanos(TICK.toNanos());
-            if (!closed) {
-                try {
-                    documents.tick(TICK);
-                    roster.prune();
-                } catch (IOException | RuntimeException e) {
-                    LOG.log(Level.WARNING, "what is kept of the network could not be brought up to date", e);
-                }
-            }
-        }
+    private void tick() throws IOException {
+        documents.tick(TICK);
+        roster.prune();
     }
 
     /// Whoever is no member any more is disconnected, and keys that ended are remembered.
@@ -545,8 +536,7 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(ticking);
+        loop.close();
         // Its streams last as long as connections: whoever takes the protocol back would wait for them.
         presence.close();
         for (AutoCloseable offer : offers.reversed()) {

@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerDiscovery;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -41,15 +41,13 @@ public final class Mdns {
     private final Host host;
     private final PeerDiscovery discovery;
     private final List<String> interfaces;
-    private final Duration interval;
     private final int port;
     private final String label = label();
     private final List<MdnsSocket> sockets = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final ControlLoop loop;
     /// Guarded by itself.
     private final ReportBudget budget;
-
-    private volatile boolean closed;
 
     @Activate
     public Mdns(@Reference Host host, @Reference PeerDiscovery discovery, MdnsConfig config) {
@@ -65,7 +63,7 @@ public final class Mdns {
         this.host = host;
         this.discovery = discovery;
         this.interfaces = interfaces;
-        this.interval = interval;
+        this.loop = ControlLoop.every("mdns-ask", interval, this::ask);
         this.budget = new ReportBudget(interval, System.nanoTime());
         this.port = port;
     }
@@ -100,7 +98,7 @@ public final class Mdns {
                     .name("mdns " + socket.network().getName())
                     .start(() -> listen(socket)));
         }
-        threads.add(Thread.ofVirtual().name("mdns-ask").start(this::ask));
+        loop.start();
     }
 
     private boolean wanted(NetworkInterface network) throws SocketException {
@@ -110,18 +108,14 @@ public final class Mdns {
     }
 
     private void ask() {
-        byte[] question = MdnsPacket.question();
-        while (!closed) {
-            sockets.forEach(socket -> send(socket, question));
-            LockSupport.parkNanos(interval.toNanos());
-        }
+        sockets.forEach(socket -> send(socket, MdnsPacket.question()));
     }
 
     private void send(MdnsSocket socket, byte[] packet) {
         try {
             socket.send(packet);
         } catch (IOException e) {
-            if (!closed) {
+            if (!loop.isClosed()) {
                 // The interface may come back; the next question is tried all the same.
                 LOG.log(
                         Level.DEBUG,
@@ -134,7 +128,7 @@ public final class Mdns {
 
     private void listen(MdnsSocket socket) {
         long answered = 0;
-        while (!closed && !socket.isClosed()) {
+        while (!loop.isClosed() && !socket.isClosed()) {
             try {
                 MdnsSocket.Received received = socket.receive();
                 switch (MdnsPacket.read(received.packet())) {
@@ -198,9 +192,9 @@ public final class Mdns {
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        closed = true;
+        loop.close();
         sockets.forEach(MdnsSocket::close);
-        threads.forEach(LockSupport::unpark);
+        loop.join();
         for (Thread thread : threads) {
             thread.join();
         }

@@ -1,15 +1,13 @@
 package network.mycelium.component.director.fence;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import network.mycelium.component.director.fence.Choice.Standing;
 import network.mycelium.component.fence.Fence;
@@ -23,6 +21,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.backup.Backup;
 import network.mycelium.node.backup.BackupSource;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -38,8 +37,6 @@ public final class NodeFencing implements Fencing, BackupSource {
     /// The epochs in two copies, and when the fences of this very machine end.
     private static final List<String> FILES = List.of("state/fences", "state/fences.copy", "state/fences.d");
 
-    private static final Logger LOG = System.getLogger(NodeFencing.class.getName());
-
     private final PeerId self;
     private final NetworkIdentity identity;
     private final LongSupplier clock = new ElapsedClock();
@@ -50,8 +47,8 @@ public final class NodeFencing implements Fencing, BackupSource {
     private final ExecutorService calls = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("fence").factory());
     private final HeldFences fences;
-    private final Thread watch;
-    private volatile boolean closed;
+    private final ControlLoop loop = ControlLoop.adaptive("fences", HeldFences.BETWEEN, this::watch)
+            .on(Thread.ofPlatform().daemon().priority(Thread.MAX_PRIORITY));
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile Charters charters;
@@ -72,31 +69,16 @@ public final class NodeFencing implements Fencing, BackupSource {
         this.genesis = state.resolve("network/genesis");
         this.alone = new SelfAuthority(epochs, term, clock);
         this.fences = new HeldFences(this::choice, epochs, clock, calls, new EndFiles(state.resolve("fences.d")));
-        this.watch = Thread.ofPlatform()
-                .daemon()
-                .name("fences")
-                .priority(Thread.MAX_PRIORITY)
-                .unstarted(this::watch);
     }
 
     @Activate
     void activate() {
-        watch.start();
+        loop.start();
     }
 
-    private void watch() {
-        while (!closed) {
-            if (fences.isEmpty()) {
-                LockSupport.park();
-            } else {
-                LockSupport.parkNanos(HeldFences.BETWEEN.toNanos());
-            }
-            try {
-                fences.look();
-            } catch (RuntimeException | OutOfMemoryError e) {
-                LOG.log(Level.ERROR, "fences were not looked at; it is tried again", e);
-            }
-        }
+    private Duration watch() {
+        fences.look();
+        return fences.isEmpty() ? ControlLoop.UNTIL_WOKEN : HeldFences.BETWEEN;
     }
 
     private Choice choice() {
@@ -114,7 +96,7 @@ public final class NodeFencing implements Fencing, BackupSource {
     @Override
     public Fence acquire(String name) throws FencingException {
         Fence fence = fences.acquire(name);
-        LockSupport.unpark(watch);
+        loop.wake();
         return fence;
     }
 
@@ -152,9 +134,8 @@ public final class NodeFencing implements Fencing, BackupSource {
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        closed = true;
-        LockSupport.unpark(watch);
-        watch.join();
+        loop.close();
+        loop.join();
         fences.endAll();
         BoundedCalls.end(calls);
     }

@@ -15,8 +15,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import network.mycelium.identity.Presence;
@@ -29,6 +27,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Finds blocks inside a network: three living members keep each part of the index, see [Keepers]. They are told of a
 /// block again before they forget it, and others are told when they change. Safe from any thread.
@@ -44,9 +43,9 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(ProviderIndex.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final long LOOK = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration LOOK = Duration.ofSeconds(30);
     /// Members come and go several at once.
-    private static final long SETTLE = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration SETTLE = Duration.ofSeconds(1);
 
     private final Host host;
     private final Presence presence;
@@ -57,8 +56,8 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
 
     private final Provided provided = new Provided();
     private final List<AutoCloseable> registrations = new ArrayList<>();
-    private Thread teller;
-    private volatile boolean running;
+    private final ControlLoop loop =
+            ControlLoop.every("ipfs providers", LOOK, this::republish).delayed();
 
     /// Does nothing before [#start()].
     ///
@@ -71,10 +70,9 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
 
     /// Begins to keep its part of the index, and to tell of its own blocks.
     public ProviderIndex start() {
-        running = true;
         registrations.add(host.handle(PROTOCOL, this::answer));
-        teller = Thread.ofVirtual().name("ipfs providers").start(this::goOnTelling);
-        registrations.add(presence.listen(() -> LockSupport.unpark(teller)));
+        loop.start();
+        registrations.add(presence.listen(() -> loop.wakeAfter(SETTLE)));
         return this;
     }
 
@@ -131,21 +129,12 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
         return living;
     }
 
-    private void goOnTelling() {
-        while (running) {
-            LockSupport.parkNanos(this, LOOK);
-            LockSupport.parkNanos(this, SETTLE);
-            try {
-                keepers.update(living());
-                long now = System.nanoTime();
-                tell(provided.all(now), now);
-                synchronized (table) {
-                    table.expire(now);
-                }
-            } catch (RuntimeException e) {
-                // It must go on with the next.
-                LOG.log(Level.ERROR, "Members could not be told which blocks are here", e);
-            }
+    private void republish() {
+        keepers.update(living());
+        long now = System.nanoTime();
+        tell(provided.all(now), now);
+        synchronized (table) {
+            table.expire(now);
         }
     }
 
@@ -245,8 +234,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        running = false;
-        LockSupport.unpark(teller);
+        loop.close();
         for (AutoCloseable registration : registrations) {
             try {
                 registration.close();

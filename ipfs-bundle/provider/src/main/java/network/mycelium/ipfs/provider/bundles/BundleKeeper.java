@@ -2,8 +2,6 @@ package network.mycelium.ipfs.provider.bundles;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.time.Duration;
@@ -22,6 +20,7 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -31,7 +30,6 @@ import org.osgi.service.component.annotations.Reference;
 /// cache has it. It looks once a minute.
 @Component(service = BundleKeeper.class, immediate = true, configurationPid = BundlesConfig.PID)
 public final class BundleKeeper {
-    private static final Logger LOG = System.getLogger(BundleKeeper.class.getName());
     private static final Duration PERIOD = Duration.ofMinutes(1);
     /// Before the bundle's name, in the names of these pins.
     private static final String PREFIX = "bundle ";
@@ -40,7 +38,7 @@ public final class BundleKeeper {
     private final BundleStore cache;
     private final RepositoryIndex index;
     private final boolean keeps;
-    private final Thread thread = Thread.ofVirtual().name("ipfs-bundles").unstarted(this::run);
+    private final ControlLoop loop = ControlLoop.adaptive("ipfs-bundles", PERIOD, this::pass);
 
     @Activate
     public BundleKeeper(
@@ -60,25 +58,12 @@ public final class BundleKeeper {
 
     @Activate
     void activate() {
-        thread.start();
+        loop.start();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                try {
-                    look();
-                } catch (IOException | RepositoryException | RuntimeException e) {
-                    LOG.log(Level.WARNING, "the bundles of this node are not all kept as content: {0}", e.getMessage());
-                }
-                if (!keeps) {
-                    return;
-                }
-                Thread.sleep(PERIOD);
-            }
-        } catch (InterruptedException e) {
-            LOG.log(Level.DEBUG, "bundles are looked after no more");
-        }
+    private Duration pass() throws IOException, RepositoryException {
+        look();
+        return keeps ? PERIOD : ControlLoop.UNTIL_WOKEN;
     }
 
     /// Adds what came into the cache, and unpins what left it.
@@ -146,7 +131,7 @@ public final class BundleKeeper {
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        thread.interrupt();
-        thread.join();
+        loop.cancel();
+        loop.join();
     }
 }

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.component.Director;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.IdentityException;
@@ -29,6 +28,7 @@ import network.mycelium.spores.provider.surroundings.NetworkClusterView;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.Stores;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -47,8 +47,8 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class PrimarySpore implements PrimaryGroup, StatusLine {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration AGAIN = Duration.ofSeconds(5);
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration BUSY = Duration.ofMillis(100);
     private static final Logger LOG = System.getLogger(PrimarySpore.class.getName());
 
     private final Host host;
@@ -56,10 +56,9 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     private final NetworkClusterView network;
     private final GroupKeeper keeper;
     private final Duration lost;
-    private final Thread thread;
+    private final ControlLoop loop = ControlLoop.adaptive("primary spore", PERIOD, this::pass);
     private AutoCloseable listening;
     private long nextArbitration = System.nanoTime();
-    private volatile boolean closed;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile EpochArbiter arbiter;
@@ -93,7 +92,6 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
                 new Membership(TimeUnit.SECONDS.toMillis(grace)),
                 PATIENCE,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        this.thread = Thread.ofVirtual().name("primary spore").unstarted(this::run);
     }
 
     private Group member(String group, String name, Log log) {
@@ -105,26 +103,18 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     void activate() {
         listening = statements.listen(statement -> {
             if (statement.kind().equals(Founding.KIND)) {
-                LockSupport.unpark(thread);
+                loop.wake();
             }
         });
-        thread.start();
+        loop.start();
     }
 
-    private void run() {
-        while (!closed) {
-            boolean busy = false;
-            try {
-                busy = keeper.look();
-                Optional<Group> led =
-                        keeper.here().filter(group -> group.status().leads());
-                busy |= led.isPresent() && KeyReaper.run(led.get(), Instant.now());
-                arbitrate();
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the primary spore was not looked after; it is tried again", e);
-            }
-            LockSupport.parkNanos(busy ? BUSY_NANOS : PERIOD_NANOS);
-        }
+    private Duration pass() {
+        boolean busy = keeper.look();
+        Optional<Group> led = keeper.here().filter(group -> group.status().leads());
+        busy |= led.isPresent() && KeyReaper.run(led.get(), Instant.now());
+        arbitrate();
+        return busy ? BUSY : PERIOD;
     }
 
     /// Goes on with what is left of the group if a place that all may reach says that nobody else does.
@@ -228,10 +218,10 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
 
     @Deactivate
     void deactivate() throws Exception {
-        closed = true;
+        loop.close();
         listening.close();
-        thread.interrupt();
-        thread.join();
+        loop.cancel();
+        loop.join();
         keeper.close();
     }
 }

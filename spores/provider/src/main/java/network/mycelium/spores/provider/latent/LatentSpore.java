@@ -1,14 +1,11 @@
 package network.mycelium.spores.provider.latent;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
@@ -23,6 +20,7 @@ import network.mycelium.spores.core.latent.LatentRecord;
 import network.mycelium.spores.core.latent.LatentRecord.Offer;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.provider.latent.KeptRecords.Change;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -50,8 +48,6 @@ public final class LatentSpore {
         void livingChanged();
     }
 
-    private static final Logger LOG = System.getLogger(LatentSpore.class.getName());
-
     private static final Duration LOOK = Duration.ofSeconds(1);
     /// Neighbours that go at the same time answer no more.
     private static final Duration FAREWELL = Duration.ofMillis(500);
@@ -69,14 +65,14 @@ public final class LatentSpore {
     /// Null on a node that keeps records itself.
     private final HomeClient client;
 
-    private final Thread thread = Thread.ofVirtual().name("latent spore").unstarted(this::run);
+    private final ControlLoop loop = ControlLoop.adaptive("latent spore", LOOK, this::look);
     /// Guarded by itself.
     private final Author author = new Author();
 
     private volatile Supplier<List<Offer>> offers = List::of;
     private volatile Listener listener;
     private volatile Set<PeerId> living;
-    private volatile boolean closed;
+    private boolean gathered;
     private long refreshed = KeptRecords.now() - LOOK.toMillis();
     private AutoCloseable presence;
     private AutoCloseable connections;
@@ -122,7 +118,7 @@ public final class LatentSpore {
     void start() {
         presence = members.listen(this::memberCameOrWent);
         connections = host.listen(client == null ? comparisons : client);
-        thread.start();
+        loop.start();
     }
 
     /// What this node offers from now on is told at once, and after many changes a few seconds later.
@@ -137,7 +133,7 @@ public final class LatentSpore {
     }
 
     public void offersChanged() {
-        LockSupport.unpark(thread);
+        loop.wake();
     }
 
     public PeerId self() {
@@ -201,32 +197,26 @@ public final class LatentSpore {
                             change.author(),
                             change.record().map(one -> one.record().offers()).orElse(List.of())));
         }
-        LockSupport.unpark(thread);
+        loop.wake();
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                look();
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the latent spore goes on after a failure", e);
-                LockSupport.parkNanos(LOOK.toNanos());
+    /// Sends the news that gathered during the wait, then looks for more.
+    private Duration look() {
+        if (gathered) {
+            gathered = false;
+            exchange.flush();
+            if (client == null) {
+                comparisons.look();
             }
         }
-    }
-
-    private void look() {
         memberCameOrWent();
         if (KeptRecords.now() - refreshed >= LOOK.toMillis()) {
             refreshed = KeptRecords.now();
             records.refresh(living);
         }
         say();
-        LockSupport.parkNanos((exchange.hasNews() ? GATHER : LOOK).toNanos());
-        exchange.flush();
-        if (client == null) {
-            comparisons.look();
-        }
+        gathered = true;
+        return exchange.hasNews() ? GATHER : LOOK;
     }
 
     private void say() {
@@ -245,11 +235,10 @@ public final class LatentSpore {
     /// Tells the neighbours that this node offers nothing any more: it may live on without its spores.
     @Deactivate
     void stop() throws Exception {
-        closed = true;
+        loop.close();
         presence.close();
         connections.close();
-        LockSupport.unpark(thread);
-        thread.join(LOOK);
+        loop.join(LOOK);
         LatentRecord last = facts.look(List.of());
         synchronized (author) {
             last = author.last(last, records.clock());

@@ -25,6 +25,7 @@ import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Watch;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -59,13 +60,12 @@ public final class Managers implements Management, RolloutGate {
     private final Supplier<List<NodeReport>> nodes;
     private final Map<Office, Duty> duties;
     private final Map<Office, Long> said = new HashMap<>();
-    private final Thread looking = Thread.ofVirtual().name("managers").unstarted(this::run);
-    private final Thread following = Thread.ofVirtual().name("managers' keys").unstarted(this::follow);
+    private final ControlLoop looking = ControlLoop.every("managers", PERIOD, this::pass);
+    private final ControlLoop following = ControlLoop.adaptive("managers' keys", PERIOD, this::follow);
 
     private volatile Map<Office, Holder> holders = Map.of();
     private volatile Standing standing = new Standing(State.SOUGHT, "none is chosen yet");
     private volatile boolean reached;
-    private volatile boolean closed;
 
     @Activate
     public Managers(
@@ -103,41 +103,26 @@ public final class Managers implements Management, RolloutGate {
         following.start();
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                look(nodes.get());
-            } catch (CoordinationException e) {
-                LOG.log(Level.DEBUG, "managers are not chosen or heard now: {0}", e.getMessage());
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the managers' work failed; it is tried again", e);
-            }
-            pause();
-        }
-    }
-
-    private void pause() {
+    private void pass() {
         try {
-            Thread.sleep(PERIOD);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            closed = true;
+            look(nodes.get());
+        } catch (CoordinationException e) {
+            LOG.log(Level.DEBUG, "managers are not chosen or heard now: {0}", e.getMessage());
         }
     }
 
-    private void follow() {
-        while (!closed) {
-            try {
-                Coordination.View view = store.read(KEYS, Office.values().length);
-                hold(view.keys());
-                Watch watch = store.watch(KEYS, view.revision());
-                while (!closed && watch.next(POLL).isEmpty()) {
-                    reached = true;
-                }
-            } catch (CoordinationException e) {
-                reached = false;
-                pause();
+    private Duration follow() {
+        try {
+            Coordination.View view = store.read(KEYS, Office.values().length);
+            hold(view.keys());
+            Watch watch = store.watch(KEYS, view.revision());
+            while (!following.isClosed() && watch.next(POLL).isEmpty()) {
+                reached = true;
             }
+            return Duration.ZERO;
+        } catch (CoordinationException e) {
+            reached = false;
+            return PERIOD;
         }
     }
 
@@ -238,9 +223,8 @@ public final class Managers implements Management, RolloutGate {
 
     @Deactivate
     void stop() throws InterruptedException {
-        closed = true;
-        looking.interrupt();
-        following.interrupt();
+        looking.cancel();
+        following.cancel();
         looking.join();
         following.join();
     }

@@ -1,16 +1,14 @@
 package network.mycelium.spores.provider.seed;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -26,14 +24,12 @@ import org.osgi.service.metatype.annotations.Designate;
 @Designate(ocd = SeedConfig.class)
 public final class SeedKeeper implements HealthCheck {
     private static final Duration PERIOD = Duration.ofSeconds(1);
-    private static final Logger LOG = System.getLogger(SeedKeeper.class.getName());
 
     private final SeedSpores seeds;
     private final Neighbourhood neighbourhood;
-    private final Thread thread = Thread.ofVirtual().name("seed keeper").unstarted(this::run);
+    private final ControlLoop loop = ControlLoop.every("seed keeper", PERIOD, () -> look(Instant.now()));
     private volatile SeedConfig config;
     private volatile List<KeptPlace> places = List.of();
-    private volatile boolean closed;
 
     @Activate
     public SeedKeeper(SeedConfig config, @Reference SeedSpores seeds, @Reference Neighbourhood neighbourhood) {
@@ -44,23 +40,12 @@ public final class SeedKeeper implements HealthCheck {
 
     @Activate
     void start() {
-        thread.start();
+        loop.start();
     }
 
     @Modified
     void change(SeedConfig changed) {
         config = changed;
-    }
-
-    private void run() {
-        while (!closed) {
-            try {
-                look(Instant.now());
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the seed spores were not looked after; it is tried again", e);
-            }
-            LockSupport.parkNanos(PERIOD.toNanos());
-        }
     }
 
     void look(Instant now) {
@@ -110,7 +95,6 @@ public final class SeedKeeper implements HealthCheck {
 
     @Deactivate
     void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
     }
 }

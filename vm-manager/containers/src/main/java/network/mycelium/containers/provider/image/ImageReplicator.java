@@ -25,6 +25,7 @@ import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.machine.DiskInventory;
 import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -50,7 +51,7 @@ public final class ImageReplicator implements HealthCheck {
     private final Engine engine;
     private final Director director;
     private final DiskInventory disks;
-    private final Thread thread = Thread.ofVirtual().name("containers-images").unstarted(this::run);
+    private final ControlLoop loop = ControlLoop.every("containers-images", PERIOD, this::reconcile);
     /// By image. All but the problems belong to the thread.
     private final Map<String, Problem> problems = new ConcurrentHashMap<>();
 
@@ -68,24 +69,7 @@ public final class ImageReplicator implements HealthCheck {
 
     @Activate
     void activate() {
-        thread.start();
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                try {
-                    reconcile();
-                } catch (RuntimeException e) {
-                    LOG.log(Level.WARNING, "The copies of deployed images were not checked", e);
-                }
-                Thread.sleep(PERIOD);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            pins.values().forEach(Pin::close);
-        }
+        loop.start();
     }
 
     private void reconcile() {
@@ -102,7 +86,7 @@ public final class ImageReplicator implements HealthCheck {
             List<String> keepers = deployed.contains(image) ? keepers(image, nodes) : List.of(engine.node());
             Checked last = checked.get(image);
             boolean isDue = last == null || !last.keepers().equals(keepers) || System.nanoTime() - last.due() >= 0;
-            if (isDue && !Thread.currentThread().isInterrupted()) {
+            if (isDue && !loop.isClosed()) {
                 Optional<Problem> problem = check(image, keepers.contains(engine.node()));
                 int failures = problem.isEmpty() ? 0 : 1 + (last == null ? 0 : last.failures());
                 long due = System.nanoTime() + (failures == 0 ? RECHECK : RETRY).toNanos();
@@ -202,7 +186,8 @@ public final class ImageReplicator implements HealthCheck {
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        thread.interrupt();
-        thread.join();
+        loop.cancel();
+        loop.join();
+        pins.values().forEach(Pin::close);
     }
 }

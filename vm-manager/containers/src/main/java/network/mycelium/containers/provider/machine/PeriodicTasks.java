@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Runs the tasks of one VM twice a second, and remembers the last failure. Thread-safe.
 final class PeriodicTasks implements AutoCloseable {
@@ -17,7 +18,7 @@ final class PeriodicTasks implements AutoCloseable {
     }
 
     private final String machine;
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<ControlLoop> loops = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
     private volatile String problem = "";
 
@@ -27,24 +28,19 @@ final class PeriodicTasks implements AutoCloseable {
 
     /// On a platform thread, because virtual threads wait while the CPUs are busy, and a lease would end meanwhile.
     void start(String name, Task task) {
-        Thread thread =
-                Thread.ofPlatform().daemon().name(name + " of " + machine).unstarted(() -> repeat(task));
-        threads.add(thread);
-        thread.start();
+        var loop = ControlLoop.every(name + " of " + machine, INTERVAL, () -> run(task))
+                .on(Thread.ofPlatform().daemon());
+        loops.add(loop);
+        if (!closed) {
+            loop.start();
+        }
     }
 
-    private void repeat(Task task) {
-        while (!closed) {
-            try {
-                task.run();
-            } catch (IOException | RuntimeException e) {
-                failed(String.valueOf(e.getMessage()));
-            }
-            try {
-                Thread.sleep(INTERVAL);
-            } catch (InterruptedException e) {
-                return;
-            }
+    private void run(Task task) {
+        try {
+            task.run();
+        } catch (IOException | RuntimeException e) {
+            failed(String.valueOf(e.getMessage()));
         }
     }
 
@@ -68,6 +64,6 @@ final class PeriodicTasks implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        threads.stream().filter(thread -> thread != Thread.currentThread()).forEach(Thread::interrupt);
+        loops.forEach(ControlLoop::cancel);
     }
 }

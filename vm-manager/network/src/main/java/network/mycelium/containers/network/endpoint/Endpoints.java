@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
 import network.mycelium.containers.network.ServicePort;
@@ -24,6 +24,7 @@ import network.mycelium.containers.network.ServicePort.Protocol;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.network.pump.Buffers;
 import network.mycelium.containers.network.pump.Pump;
+import network.mycelium.support.loop.ControlLoop;
 
 /// The addresses of all services on this node. Whoever connects to one is connected to a replica, wherever that is.
 ///
@@ -34,7 +35,7 @@ public final class Endpoints implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Endpoints.class.getName());
 
     /// How often to see whether there is something to look at.
-    private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration LOOK = Duration.ofMillis(100);
     /// How often to try for an address that somebody else has.
     private static final long RETRY = TimeUnit.SECONDS.toNanos(5);
 
@@ -47,8 +48,9 @@ public final class Endpoints implements AutoCloseable {
     private final Map<String, String> problems = new ConcurrentHashMap<>();
     private final Set<String> lost = new HashSet<>();
     private final Inbound inbound;
-    private final Thread watch;
-    private volatile boolean closed;
+    private final ControlLoop loop =
+            ControlLoop.every("endpoints-watch", LOOK, this::watch).delayed();
+    private long retried = System.nanoTime();
 
     public Endpoints(EndpointSettings settings, Dialer remote) {
         common = new Common(
@@ -58,19 +60,15 @@ public final class Endpoints implements AutoCloseable {
                 new Semaphore(settings.connections()),
                 new AtomicReference<>(Map.of()));
         inbound = new Inbound(common, services);
-        watch = Thread.ofVirtual().name("endpoints-watch").start(this::watch);
+        loop.start();
     }
 
     /// Looks at what is in use, and tries again for addresses that could not be had.
     private void watch() {
-        long retried = System.nanoTime();
-        while (!closed) {
-            LockSupport.parkNanos(LOOK);
-            services.values().forEach(ServiceEndpoint::look);
-            if (System.nanoTime() - retried > RETRY) {
-                retried = System.nanoTime();
-                listenAgain();
-            }
+        services.values().forEach(ServiceEndpoint::look);
+        if (System.nanoTime() - retried > RETRY) {
+            retried = System.nanoTime();
+            listenAgain();
         }
     }
 
@@ -217,8 +215,7 @@ public final class Endpoints implements AutoCloseable {
     /// Ends all services and their connections.
     @Override
     public synchronized void close() {
-        closed = true;
-        LockSupport.unpark(watch);
+        loop.close();
         List.copyOf(services.keySet()).forEach(this::drop);
         common.pump().close();
         common.dialer().close();

@@ -24,6 +24,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Two members compare what they hold and give each other what is missing: when they connect, and now and then with
 /// one of those that are connected, for gossip promises nothing.
@@ -50,7 +51,8 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private final Host host;
     private final NetworkDocuments documents;
     private final Runnable compared;
-    private final Thread regular;
+    private final ControlLoop loop =
+            ControlLoop.every("statements", PERIOD, this::compareWithAny).delayed();
     /// Peers that are being compared with because they know more.
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
 
@@ -62,18 +64,15 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
 
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
-    private volatile boolean closed;
-
     /// @param compared called after each comparison that came to its end
     public StatementExchange(Host host, NetworkDocuments documents, Runnable compared) {
         this.host = host;
         this.documents = documents;
         this.compared = compared;
-        this.regular = Thread.ofVirtual().name("statements").unstarted(this::compareNowAndThen);
     }
 
     public StatementExchange start() {
-        regular.start();
+        loop.start();
         host.connections().forEach(this::connected);
         return this;
     }
@@ -108,17 +107,10 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
                         }));
     }
 
-    private void compareNowAndThen() {
-        while (!closed) {
-            LockSupport.parkNanos(PERIOD.toNanos());
-            List<Connection> open = host.connections();
-            if (!closed && !open.isEmpty()) {
-                try {
-                    compare(open.get(ThreadLocalRandom.current().nextInt(open.size())));
-                } catch (RuntimeException | OutOfMemoryError e) {
-                    LOG.log(Level.WARNING, "a comparison of statements failed; others follow", e);
-                }
-            }
+    private void compareWithAny() {
+        List<Connection> open = host.connections();
+        if (!open.isEmpty()) {
+            compare(open.get(ThreadLocalRandom.current().nextInt(open.size())));
         }
     }
 
@@ -233,7 +225,6 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(regular);
+        loop.close();
     }
 }

@@ -5,7 +5,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Rendezvous;
@@ -15,6 +14,7 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.audit.AuditLog;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Certificates are renewed before they expire, so that a network goes on for as long as an operator comes by
 /// every two months; one that expired is renewed, too. Each by one of the operators that are heard; if two believe
@@ -40,8 +40,7 @@ public final class CertificateRenewal implements AutoCloseable {
     private final PeerId self;
     private final InstantSource clock;
     private final Admissions admissions;
-    private final Thread thread;
-    private volatile boolean closed;
+    private final ControlLoop loop = ControlLoop.adaptive("certificates", AGAIN, () -> certifyDue() ? LOOK : AGAIN);
 
     public CertificateRenewal(
             NetworkDocuments documents,
@@ -57,34 +56,22 @@ public final class CertificateRenewal implements AutoCloseable {
         this.self = self;
         this.clock = clock;
         this.admissions = new Admissions(documents, certificates, audit, clock);
-        this.thread = Thread.ofVirtual().name("certificates").unstarted(this::run);
     }
 
     public void start() {
-        thread.start();
-    }
-
-    private void run() {
-        while (!closed) {
-            LockSupport.parkNanos((certifyDue() ? LOOK : AGAIN).toNanos());
-        }
+        loop.start();
     }
 
     /// @return whether all was done that is this node's task
     private boolean certifyDue() {
-        try {
-            boolean renewed = renew();
-            return (!isOperator(self) || admissions.certify(this::isOwnTask)) && renewed;
-        } catch (RuntimeException | OutOfMemoryError e) {
-            LOG.log(Level.WARNING, "certificates were not renewed; that is tried again", e);
-            return false;
-        }
+        boolean renewed = renew();
+        return (!isOperator(self) || admissions.certify(this::isOwnTask)) && renewed;
     }
 
     /// Something else holds: it may let somebody in.
     public void changed() {
         if (isOperator(self) && admissions.isAnyDue()) {
-            LockSupport.unpark(thread);
+            loop.wake();
         }
     }
 
@@ -102,7 +89,7 @@ public final class CertificateRenewal implements AutoCloseable {
         boolean done = true;
         for (MemberState member : due()) {
             boolean overdue = member.expires() < clock.millis() + OVERDUE.toMillis();
-            if (!closed && (overdue || isOwnTask(member.id()))) {
+            if (!loop.isClosed() && (overdue || isOwnTask(member.id()))) {
                 done &= renew(member);
             }
         }
@@ -147,7 +134,6 @@ public final class CertificateRenewal implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
@@ -22,6 +21,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Detects two running nodes with one key, as after a home or a VM was copied. A member that has two connections to one
 /// peer id passes each side's signed instance id to the other. A copy therefore believes only its own key, and no
@@ -73,8 +73,7 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
     private final Envelopes envelopes;
     private final UUID instance = UUID.randomUUID();
     private final Map<PeerId, Finding> findings = new ConcurrentHashMap<>();
-    private final Thread thread = Thread.ofVirtual().name("clones").unstarted(this::run);
-    private volatile boolean closed;
+    private final ControlLoop loop = ControlLoop.every("clones", PERIOD, this::comparePeers);
 
     public CloneDetector(Host host, Envelopes envelopes) {
         this.host = host;
@@ -82,7 +81,7 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
     }
 
     public void start() {
-        thread.start();
+        loop.start();
     }
 
     /// The peers that run twice, with the addresses of both copies. For this node itself: that of the other copy.
@@ -95,22 +94,19 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
 
     @Override
     public void connected(Connection connection) {
-        LockSupport.unpark(thread);
+        loop.wake();
     }
 
-    private void run() {
-        while (!closed) {
-            host.connections().stream()
-                    .collect(Collectors.groupingBy(Connection::peer))
-                    .values()
-                    .forEach(this::compareAll);
-            LockSupport.parkNanos(PERIOD.toNanos());
-        }
+    private void comparePeers() {
+        host.connections().stream()
+                .collect(Collectors.groupingBy(Connection::peer))
+                .values()
+                .forEach(this::compareAll);
     }
 
     /// Two connections are also normal: both sides dialled at once, or one is left over from before a restart.
     private void compareAll(List<Connection> ofPeer) {
-        for (int i = 1; i < Math.min(ofPeer.size(), MAX_CONNECTIONS) && !closed; i++) {
+        for (int i = 1; i < Math.min(ofPeer.size(), MAX_CONNECTIONS) && !loop.isClosed(); i++) {
             try {
                 compare(ofPeer.get(i - 1), ofPeer.get(i));
             } catch (IOException | IllegalArgumentException e) {
@@ -182,7 +178,6 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
     }
 }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +27,7 @@ import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Keeps this node connected to those members who watch it and whom it watches, and to a few more where there are not
 /// enough: after boot, when others went, and when a partition ends.
@@ -47,9 +47,8 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     /// Silent ones that are asked whether they live.
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
     private final Set<PeerId> dialled = ConcurrentHashMap.newKeySet();
-    private final Thread thread;
+    private final ControlLoop loop = ControlLoop.every("members", PERIOD, this::look);
     private Set<PeerId> kept = Set.of();
-    private volatile boolean closed;
 
     /// @param members who may be connected to, without this node
     /// @param hints where some of them were once
@@ -59,23 +58,11 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
         this.host = host;
         this.members = members;
         this.presence = presence;
-        this.thread = Thread.ofVirtual().name("members").unstarted(this::run);
     }
 
     public MemberConnections start() {
-        thread.start();
+        loop.start();
         return this;
-    }
-
-    private void run() {
-        while (!closed) {
-            try {
-                look();
-            } catch (RuntimeException | OutOfMemoryError e) {
-                LOG.log(Level.WARNING, "members were not looked after; that goes on", e);
-            }
-            LockSupport.parkNanos(PERIOD.toNanos());
-        }
     }
 
     private void look() {
@@ -158,7 +145,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     @Override
     public void disconnected(Connection connection) {
         PeerId peer = connection.peer();
-        if (!closed && host.connection(peer).isEmpty()) {
+        if (!loop.isClosed() && host.connection(peer).isEmpty()) {
             Thread.ofVirtual().name("again " + peer).start(() -> {
                 if (presence.wanted().contains(peer)) {
                     members.get().stream()
@@ -179,7 +166,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
             known.addAll(hints.getOrDefault(key, List.of()));
         });
         known.addAll(presence.addresses(peer));
-        if (known.isEmpty() || closed || !dialled.add(peer)) {
+        if (known.isEmpty() || loop.isClosed() || !dialled.add(peer)) {
             return;
         }
         Thread.ofVirtual().name("member " + peer).start(() -> {
@@ -204,7 +191,6 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
     }
 }

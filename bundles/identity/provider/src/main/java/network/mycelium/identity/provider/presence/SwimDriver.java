@@ -1,15 +1,12 @@
 package network.mycelium.identity.provider.presence;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.mycelium.identity.core.swim.MemberState;
 import network.mycelium.identity.core.swim.Output;
@@ -21,11 +18,11 @@ import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.provider.audit.AuditHeads;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Gives [Swim] its clock, its streams and its disk. One thread at a time works on it: its own every tick, and those of
 /// the streams on which other members speak. Nobody waits for a peer while it holds the lock.
 final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
-    private static final Logger LOG = System.getLogger(SwimDriver.class.getName());
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration SAVE = Duration.ofMinutes(10);
 
@@ -46,11 +43,10 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     private final Swim swim;
 
     private byte[] told;
-    private final Thread thread;
+    private final ControlLoop loop;
     private long nextLook = System.nanoTime();
     private long nextSave = nextLook + SAVE.toNanos();
     private volatile boolean changed;
-    private volatile boolean closed;
 
     /// @param folder where it is kept who was dead
     /// @param telling what this node tells of itself now
@@ -83,11 +79,11 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
                 this,
                 now());
         memberTombstones.all().forEach((peer, version) -> swim.remember(RingPosition.of(peer), version));
-        this.thread = Thread.ofVirtual().name("presence").unstarted(this::run);
+        this.loop = ControlLoop.adaptive("presence", tick(), this::step);
     }
 
     void start() {
-        thread.start();
+        loop.start();
     }
 
     SwimStreams streams() {
@@ -174,19 +170,12 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         }
     }
 
-    private void run() {
-        while (!closed) {
-            try {
-                step(System.nanoTime());
-            } catch (RuntimeException | OutOfMemoryError e) {
-                // Out of memory: what filled it may go, and this node would be silent for ever.
-                LOG.log(Level.WARNING, "something went wrong while it was looked who lives; it goes on", e);
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(timing.get().tick()));
-        }
+    private Duration tick() {
+        return Duration.ofMillis(timing.get().tick());
     }
 
-    private void step(long nanos) {
+    private Duration step() {
+        long nanos = System.nanoTime();
         synchronized (swim) {
             swim.retime(timing.get());
             swim.tick(now());
@@ -205,6 +194,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             changed = false;
             listener.run();
         }
+        return tick();
     }
 
     private void save() {
@@ -223,8 +213,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
         streams.close();
         save();
     }

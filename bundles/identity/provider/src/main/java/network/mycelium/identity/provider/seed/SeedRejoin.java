@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -20,6 +19,7 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -37,8 +37,8 @@ public final class SeedRejoin implements AutoCloseable {
     private final SeedSpores seeds;
     private final NetworkIdentity identity;
     private final Host host;
-    private final Thread thread = Thread.ofVirtual().name("way back").unstarted(this::run);
-    private volatile boolean closed;
+    private final LookTimes times = new LookTimes(System.nanoTime());
+    private final ControlLoop loop = ControlLoop.every("way back", PERIOD, this::lookIfDue);
 
     @Activate
     public SeedRejoin(@Reference SeedSpores seeds, @Reference NetworkIdentity identity, @Reference Host host) {
@@ -49,24 +49,14 @@ public final class SeedRejoin implements AutoCloseable {
 
     @Activate
     void start() {
-        thread.start();
+        loop.start();
     }
 
-    private void run() {
-        var times = new LookTimes(System.nanoTime());
-        while (!closed) {
-            try {
-                int connected = (int) host.connections().stream()
-                        .map(Connection::peer)
-                        .distinct()
-                        .count();
-                if (times.isDue(connected, others(), System.nanoTime())) {
-                    look();
-                }
-            } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "the seed spores could not be looked into", e);
-            }
-            LockSupport.parkNanos(PERIOD.toNanos());
+    private void lookIfDue() {
+        int connected = (int)
+                host.connections().stream().map(Connection::peer).distinct().count();
+        if (times.isDue(connected, others(), System.nanoTime())) {
+            look();
         }
     }
 
@@ -119,7 +109,6 @@ public final class SeedRejoin implements AutoCloseable {
     @Override
     @Deactivate
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
     }
 }

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
@@ -31,6 +30,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.support.loop.ControlLoop;
 
 /// A node whose network is still of format 1. It admits no connection, and asks the old members for a [Succession].
 /// On the founder, [#create] signs one. Thread-safe.
@@ -77,11 +77,10 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     private final InboundStreams inbound = new InboundStreams();
     private final Set<PeerId> answered = ConcurrentHashMap.newKeySet();
     private final List<AutoCloseable> handlers = new ArrayList<>();
-    private final Thread thread;
+    private final ControlLoop loop = ControlLoop.every("network-upgrade", PERIOD, this::poll);
     private volatile UpgradeMessage successor;
     private volatile String refusal = "";
     private volatile String failure = "";
-    private volatile boolean closed;
 
     /// @param hints addresses besides those that the host knows
     public PendingUpgrade(
@@ -99,7 +98,6 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
         this.owner = owner;
         this.files = new Format1Files(folder, envelopes);
         this.book = files.read();
-        this.thread = Thread.ofVirtual().name("network-upgrade").unstarted(this::poll);
     }
 
     /// The caller registers this as the host's [Admission].
@@ -112,7 +110,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
                 "the network {0} is of format 1: {1}",
                 book.genesis().name(),
                 remedy());
-        thread.start();
+        loop.start();
     }
 
     private <T> T read(Function<Format1Book, T> question) {
@@ -187,7 +185,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
         if (response.succession().length > 0) {
             try {
                 successor = Succession.verify(response, book, read(Format1Book::founder), envelopes, clock);
-                LockSupport.unpark(thread);
+                loop.wake();
             } catch (IdentityException e) {
                 problem = e.getMessage();
             }
@@ -237,22 +235,19 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     }
 
     private void poll() {
-        while (!closed) {
-            try {
-                if (!follow()) {
-                    List<PeerId> some = new ArrayList<>(others());
-                    some.removeIf(peer -> addresses(peer).isEmpty());
-                    Collections.shuffle(some);
-                    // The founder needs the members' statements only once, and asks for them in askAll.
-                    dialAll(some.subList(0, isFounder() ? 0 : Math.min(some.size(), ASKED_PER_PERIOD)));
-                }
-            } catch (IOException | IdentityException | RuntimeException e) {
-                if (!closed) {
-                    LOG.log(failure.isEmpty() ? Level.WARNING : Level.DEBUG, "the upgrade failed, and is retried", e);
-                    failure = e.toString();
-                }
+        try {
+            if (!follow()) {
+                List<PeerId> some = new ArrayList<>(others());
+                some.removeIf(peer -> addresses(peer).isEmpty());
+                Collections.shuffle(some);
+                // The founder needs the members' statements only once, and asks for them in askAll.
+                dialAll(some.subList(0, isFounder() ? 0 : Math.min(some.size(), ASKED_PER_PERIOD)));
             }
-            LockSupport.parkNanos(PERIOD.toNanos());
+        } catch (IOException | IdentityException | RuntimeException e) {
+            if (!loop.isClosed()) {
+                LOG.log(failure.isEmpty() ? Level.WARNING : Level.DEBUG, "the upgrade failed, and is retried", e);
+                failure = e.toString();
+            }
         }
     }
 
@@ -267,7 +262,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
 
     private synchronized boolean follow() throws IOException, IdentityException {
         UpgradeMessage next = successor;
-        if (next != null && !closed) {
+        if (next != null && !loop.isClosed()) {
             commit(next);
         }
         return next != null;
@@ -333,8 +328,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
         for (AutoCloseable handler : handlers) {
             try {
                 handler.close();

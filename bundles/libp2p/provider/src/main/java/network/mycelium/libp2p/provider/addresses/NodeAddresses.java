@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,6 +19,7 @@ import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Multiaddr.Protocol;
 import network.mycelium.libp2p.provider.limits.Origin;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Puts together where this node is reached, and notices when that changes: at once when it is told of it, and within
 /// [#INTERVAL] when an interface of the machine gets another address.
@@ -40,8 +40,8 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     private List<Multiaddr> own;
 
     private long looked;
-    private volatile boolean closed;
-    private Thread watch;
+    private final ControlLoop loop =
+            ControlLoop.every("libp2p-addresses", INTERVAL, this::changed).delayed();
 
     /// @param listened where this node listens, as it was asked to, with real ports
     public NodeAddresses(Supplier<List<Multiaddr>> listened) {
@@ -54,12 +54,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     }
 
     public void start() {
-        watch = Thread.ofVirtual().name("libp2p-addresses").start(() -> {
-            while (!closed) {
-                LockSupport.parkNanos(INTERVAL.toNanos());
-                changed();
-            }
-        });
+        loop.start();
     }
 
     @Override
@@ -94,7 +89,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     public synchronized void changed() {
         own = null;
         List<Multiaddr> now = addresses();
-        if (closed || now.equals(told)) {
+        if (loop.isClosed() || now.equals(told)) {
             return;
         }
         told = now;
@@ -162,9 +157,6 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
 
     @Override
     public void close() {
-        closed = true;
-        if (watch != null) {
-            LockSupport.unpark(watch);
-        }
+        loop.close();
     }
 }

@@ -1,62 +1,49 @@
 package network.mycelium.libp2p.provider.connections;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.provider.limits.Origin;
 import network.mycelium.libp2p.provider.peers.PeerBook;
+import network.mycelium.support.loop.ControlLoop;
 
 /// Looks after the connections: asks for signs of life, closes what nobody needs, and trims when there are
 /// too many. Nothing that a peer does holds it up: each connection is closed on a thread of its own.
 public final class ConnectionReaper implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(ConnectionReaper.class.getName());
-
     private final Settings settings;
     private final Connections connections;
     private final PeerBook book;
-    private volatile boolean closed;
-    private Thread thread;
+    private final ControlLoop loop;
 
     ConnectionReaper(Settings settings, Connections connections, PeerBook book) {
         this.settings = settings;
         this.connections = connections;
         this.book = book;
+        this.loop = ControlLoop.every("libp2p-keeper", settings.heartbeat(), this::reap)
+                .delayed();
     }
 
     void start() {
-        thread = Thread.ofVirtual().name("libp2p-keeper").start(this::keep);
+        loop.start();
     }
 
     /// There is one connection more.
     void added() {
         if (connections.count() > settings.highWater()) {
-            LockSupport.unpark(thread);
+            loop.wake();
         }
     }
 
-    private void keep() {
-        while (!closed) {
-            LockSupport.parkNanos(settings.heartbeat().toNanos());
-            if (closed) {
-                return;
-            }
-            try {
-                for (SwarmConnection connection : connections.all()) {
-                    connection.session().heartbeat(settings.handshake().toNanos());
-                }
-                connections.superseded(Instant.now().minus(settings.grace())).forEach(ConnectionReaper::close);
-                connections.all().stream().filter(SwarmConnection::isFinished).forEach(ConnectionReaper::close);
-                trim();
-            } catch (RuntimeException | Error e) {
-                LOG.log(Level.WARNING, "looking after the connections failed", e);
-            }
+    private void reap() {
+        for (SwarmConnection connection : connections.all()) {
+            connection.session().heartbeat(settings.handshake().toNanos());
         }
+        connections.superseded(Instant.now().minus(settings.grace())).forEach(ConnectionReaper::close);
+        connections.all().stream().filter(SwarmConnection::isFinished).forEach(ConnectionReaper::close);
+        trim();
     }
 
     private static void close(SwarmConnection connection) {
@@ -94,7 +81,6 @@ public final class ConnectionReaper implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
+        loop.close();
     }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
@@ -33,6 +32,7 @@ import network.mycelium.libp2p.core.gossip.Rpc.Suggested;
 import network.mycelium.libp2p.core.gossip.ScoreConfig;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.provider.peers.PeerBook;
+import network.mycelium.support.loop.ControlLoop;
 
 /// gossipsub over a host: a stream out to each peer ([GossipStreams]), one in from each ([GossipInbound]), and one
 /// router that all of them call under one lock. Signatures are checked, and validators asked, by each peer's own thread
@@ -58,8 +58,7 @@ public final class GossipService implements PubSub, AutoCloseable {
     private IdentityHashMap<GossipMessage, Boolean> verified = new IdentityHashMap<>(1);
     /// What validators are to be asked about. Guarded by lock.
     private final List<GossipMessage> unchecked = new ArrayList<>();
-    private volatile boolean closed;
-    private Thread heartbeats;
+    private final ControlLoop heartbeats;
     /// The RPC that was encoded last: the same one often goes to many peers. Guarded by lock.
     private Rpc lastRpc;
     private Outgoing lastEncoded;
@@ -70,6 +69,8 @@ public final class GossipService implements PubSub, AutoCloseable {
         this.exchange = new PeerExchange(host, book);
         this.key = key;
         this.config = config;
+        this.heartbeats = ControlLoop.every("libp2p-gossip-heartbeat", config.heartbeat(), () -> route(this::beat))
+                .delayed();
         this.inbound = new GossipInbound(config.maxRpc(), GossipInbound.MESSAGE_LIMIT, new Input());
         this.router = new GossipRouter(key.peerId(), config, scoring, new SecureRandom(), new Output());
         this.streams = new GossipStreams(host, router, this::route);
@@ -158,7 +159,7 @@ public final class GossipService implements PubSub, AutoCloseable {
                 }
             }
         }));
-        heartbeats = Thread.ofVirtual().name("libp2p-gossip-heartbeat").start(this::beat);
+        heartbeats.start();
         return this;
     }
 
@@ -177,18 +178,9 @@ public final class GossipService implements PubSub, AutoCloseable {
     }
 
     private void beat() {
-        while (!closed) {
-            LockSupport.parkNanos(config.heartbeat().toNanos());
-            try {
-                route(() -> {
-                    router.heartbeat(now());
-                    lastRpc = null;
-                    lastEncoded = null;
-                });
-            } catch (RuntimeException | OutOfMemoryError e) {
-                LOG.log(Level.ERROR, "a gossip heartbeat failed", e);
-            }
-        }
+        router.heartbeat(now());
+        lastRpc = null;
+        lastEncoded = null;
     }
 
     /// Hands an RPC to the router, in parts where it holds what nobody signed or what validators judge: after each of
@@ -265,7 +257,7 @@ public final class GossipService implements PubSub, AutoCloseable {
         }
         var joined = new JoinedTopic[1];
         route(() -> {
-            if (closed) {
+            if (heartbeats.isClosed()) {
                 throw new IllegalStateException("This node is stopping");
             }
             joined[0] = topics.computeIfAbsent(name, JoinedTopic::new);
@@ -339,7 +331,7 @@ public final class GossipService implements PubSub, AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        heartbeats.close();
         streams.refuse();
         for (AutoCloseable offer : offers) {
             try {
@@ -350,8 +342,5 @@ public final class GossipService implements PubSub, AutoCloseable {
         }
         streams.close();
         topics.values().forEach(JoinedTopic::close);
-        if (heartbeats != null) {
-            LockSupport.unpark(heartbeats);
-        }
     }
 }
