@@ -68,7 +68,7 @@ public final class ApiServlet extends HttpServlet {
             Replies.error(
                     response,
                     HttpServletResponse.SC_FORBIDDEN,
-                    "%s is given in the node's own shell only.".formatted(route.name()));
+                    "%s can be run in the node's own shell only.".formatted(route.name()));
         } else if (!head && !request.getMethod().equals(method)) {
             response.setHeader("Allow", route.reads() ? "GET, HEAD" : method);
             Replies.error(

@@ -139,7 +139,7 @@ final class CommandRoutes {
                 .forEach((name, value) -> option(route, words, name.toString(), text(value)));
         Object given = object.containsKey("words") ? object.get("words") : List.of();
         if (!(given instanceof List<?> list)) {
-            throw new UsageException("words is a list of strings.");
+            throw new UsageException("Invalid words: expected a list of strings.");
         }
         list.forEach(word -> words.add(positional(text(word))));
         return words;
@@ -170,13 +170,13 @@ final class CommandRoutes {
             case Long number -> number.toString();
             case Boolean flag -> flag.toString();
             case null, default ->
-                throw new UsageException("Words and values are strings, whole numbers, true or false.");
+                throw new UsageException("Invalid value: expected a string, an integer, true or false.");
         };
     }
 
     private static void one(String name, int count) {
         if (count != 1) {
-            throw new UsageException("%s is there %d times.".formatted(name, count));
+            throw new UsageException("The parameter %s is given %d times.".formatted(name, count));
         }
     }
 
@@ -186,13 +186,13 @@ final class CommandRoutes {
             switch (value) {
                 case "", "true" -> words.add(option);
                 case "false" -> {}
-                default -> throw new UsageException("%s is true or false.".formatted(name));
+                default -> throw new UsageException("Invalid %s: expected true or false.".formatted(name));
             }
         } else if (route.command().valued().contains(option)) {
             words.add(option);
             words.add(value);
         } else {
-            throw new UsageException("%s takes no %s. Its usage in a shell: %s"
+            throw new UsageException("%s has no option %s. Usage: %s"
                     .formatted(
                             route.name(),
                             name,

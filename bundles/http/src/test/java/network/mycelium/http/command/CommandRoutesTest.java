@@ -49,7 +49,7 @@ class CommandRoutesTest {
     @Test
     void what_the_command_does_not_take_is_named() {
         assertThatThrownBy(() -> CommandRoutes.fromQuery(log, Map.of("json", new String[] {""})))
-                .hasMessageContaining("takes no json");
+                .hasMessageContaining("has no option json");
         assertThatThrownBy(() -> CommandRoutes.fromQuery(log, Map.of("word", new String[] {"--all"})))
                 .hasMessageContaining("is an option");
         assertThatThrownBy(() -> CommandRoutes.fromQuery(log, Map.of("lines", new String[] {"1", "2"})))

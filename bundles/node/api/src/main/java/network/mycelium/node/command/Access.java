@@ -27,6 +27,7 @@ public enum Access {
             }
         }
         throw new UsageException(
-                "There is no access level " + text + "; there are: full, standard, limited, read-only, restricted");
+                "Invalid access level \"%s\": expected full, standard, limited, read-only or restricted."
+                        .formatted(text));
     }
 }

@@ -245,7 +245,7 @@ public final class Arguments {
         for (String pair : whole ? all(option) : list(option, "")) {
             String[] parts = pair.split("=", 2);
             if (parts.length < 2) {
-                throw new UsageException("%s takes KEY=VALUE, not %s.".formatted(option, pair));
+                throw new UsageException("Invalid %s \"%s\": expected KEY=VALUE.".formatted(option, pair));
             }
             pairs.put(parts[0], parts[1]);
         }

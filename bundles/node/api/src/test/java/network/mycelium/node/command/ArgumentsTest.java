@@ -62,7 +62,7 @@ class ArgumentsTest {
         assertThat(arguments.list("--roles", "")).containsExactly("a", "b");
         assertThat(arguments.list("--other", "c,d")).containsExactly("c", "d");
         assertThat(arguments.pairs("--labels")).isEqualTo(Map.of("room", "cellar", "x", "1=2"));
-        assertThatThrownBy(() -> arguments.pairs("--roles")).hasMessage("--roles takes KEY=VALUE, not a.");
+        assertThatThrownBy(() -> arguments.pairs("--roles")).hasMessage("Invalid --roles \"a\": expected KEY=VALUE.");
     }
 
     @Test

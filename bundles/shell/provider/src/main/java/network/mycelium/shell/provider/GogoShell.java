@@ -145,7 +145,7 @@ public final class GogoShell implements Shell {
             awaitNeeds(called, user);
             if (!user.local() && abandoned.get() >= MAX_ABANDONED) {
                 throw new IllegalStateException(
-                        "%d commands that were cancelled still run on this node; it takes no more from elsewhere until some end."
+                        "%d commands that were cancelled still run on this node. Remote commands are refused until some end."
                                 .formatted(abandoned.get()));
             }
             record.begin(called.command(), called.arguments(), user);
@@ -242,7 +242,7 @@ public final class GogoShell implements Shell {
         try (ScriptSession session = session(in, out, error, new State(user.directory(), Map.of()), user)) {
             onCancel.accept(session::close);
             if (!(session.gogo().get(command.name()) instanceof Function function)) {
-                return failed("The command " + command.name() + " has just gone.", null);
+                return failed("The command " + command.name() + " is no longer available.", null);
             }
             List<Object> arguments = new ArrayList<>(called.arguments());
             threads.setStreams(in, out, error);
@@ -262,7 +262,7 @@ public final class GogoShell implements Shell {
         } catch (Exception e) {
             return failed(Commands.message(e), e);
         } catch (OutOfMemoryError e) {
-            return failed(called.command().name() + " takes more memory than this node has left: " + e.getMessage(), e);
+            return failed(called.command().name() + " ran out of memory: " + e.getMessage(), e);
         } catch (LinkageError | StackOverflowError e) {
             // A fault of the bundle whose command it is.
             return failed(e.toString(), e);

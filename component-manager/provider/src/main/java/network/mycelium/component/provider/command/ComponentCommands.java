@@ -311,7 +311,7 @@ public final class ComponentCommands implements CommandGroup {
                 table.row(key, "pin", "pinned, until unpinned");
             }
             if (c.holders().isEmpty() && c.neededBy().isEmpty() && !c.pinned()) {
-                table.row(key, "nobody", "lingers, and goes soon or when memory runs low");
+                table.row(key, "nobody", "unused; it is unloaded soon, or when memory runs low");
             }
         }
         return table;

@@ -72,10 +72,10 @@ final class SourceArguments implements AutoCloseable {
             collector.add(source);
         }
         if (arguments.has("--license") && sources.isEmpty()) {
-            throw new UsageException("--license needs a SOURCE that it applies to.");
+            throw new UsageException("Option --license requires a SOURCE.");
         }
         if (arguments.has("--feature") && collector.foreign().isEmpty()) {
-            throw new UsageException("--feature needs a Karaf features file as SOURCE.");
+            throw new UsageException("Option --feature requires a Karaf features file as SOURCE.");
         }
         List<String> warnings = new ArrayList<>();
         if (!collector.foreign().isEmpty()) {

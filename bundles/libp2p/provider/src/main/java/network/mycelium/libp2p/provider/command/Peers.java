@@ -163,7 +163,7 @@ record Peers(Host host, PubSub pubSub) {
                 Thread.sleep(10);
             }
             topic.publish(arguments.word(1).getBytes(StandardCharsets.UTF_8));
-            return "Published to %d peers that follow %s."
+            return "Published to %d peers that subscribe to %s."
                     .formatted(topic.peers().size(), topic.name());
         }
     }

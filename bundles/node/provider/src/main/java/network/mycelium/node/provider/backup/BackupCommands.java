@@ -177,7 +177,7 @@ public final class BackupCommands implements CommandGroup {
                                 Files.size(file),
                                 isLocked
                                         ? ", locked by the passphrase: keep that elsewhere."
-                                        : ": who gets this file can be this node."),
+                                        : ": anyone who has this file can act as this node."),
                 data);
     }
 }

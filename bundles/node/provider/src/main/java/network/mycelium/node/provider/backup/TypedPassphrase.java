@@ -24,8 +24,8 @@ final class TypedPassphrase {
             return arguments.firstLineOf("-");
         }
         String first = ask("Passphrase for the backup: ", arguments.input(), caller.out());
-        if (!ask("Once more: ", arguments.input(), caller.out()).equals(first)) {
-            throw new IOException("These were two different passphrases. Nothing was written.");
+        if (!ask("Repeat the passphrase: ", arguments.input(), caller.out()).equals(first)) {
+            throw new IOException("The passphrases do not match. Nothing was written.");
         }
         return first;
     }

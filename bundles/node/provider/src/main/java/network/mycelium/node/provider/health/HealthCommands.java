@@ -29,19 +29,15 @@ public final class HealthCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "node",
-                        List.of(Command.of(
-                                "health",
-                                "",
-                                "What is wrong with the node, and what to do; fails if anything is",
-                                0,
-                                0)))
-                .allow(Access.READ_ONLY, "health")
-                .answers("[check, well:flag, problem, do, detail]", "health");
+                "node",
+                Command.named("health", "Run the health checks, and show each problem with its remedy")
+                        .details("The exit code is 1 if a check finds a problem.")
+                        .access(Access.READ_ONLY)
+                        .answers("[check, well:flag, problem, do, detail]")
+                        .runs(this::health));
     }
 
-    @Override
-    public Object run(String command, Arguments arguments, PrintStream out) throws InterruptedException {
+    private Object health(Arguments arguments, PrintStream out) throws InterruptedException {
         List<Result> results = checkup.results();
         Table table = Table.of("check", "well", "problem", "do", "detail");
         List<String> problems = new ArrayList<>();

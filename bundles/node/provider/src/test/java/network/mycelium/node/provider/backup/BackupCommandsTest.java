@@ -97,7 +97,7 @@ class BackupCommandsTest {
     void it_has_what_the_node_needs_and_no_cache() throws IOException {
         Answer answer = backup(file.toString(), "--plain");
         assertThat(answer.err()).isEmpty();
-        assertThat(answer.out()).contains("has 3 files").contains("who gets this file can be this node");
+        assertThat(answer.out()).contains("has 3 files").contains("anyone who has this file can act as this node");
         Manifest manifest = read(Optional.empty());
         assertThat(manifest.files()).containsOnlyKeys("config/a.conf", "state/node.key", "data/stores/given");
         assertThat(manifest.about()).containsExactlyInAnyOrderEntriesOf(Map.of("core", "0.1.0", "peer", "12D3KooW"));
@@ -149,6 +149,6 @@ class BackupCommandsTest {
         assertThat(backup(home.resolve("backup").toString(), "--plain").err()).contains("would be lost with it");
         assertThat(backup(temp.toString(), "--plain").err()).contains("is a directory");
         assertThat(backup(temp.resolve("none/backup").toString(), "--plain").err())
-                .contains("in a folder that is not there");
+                .contains("its directory does not exist");
     }
 }

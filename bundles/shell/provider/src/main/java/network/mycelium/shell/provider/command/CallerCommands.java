@@ -50,7 +50,7 @@ public final class CallerCommands implements CommandRunner {
                     End.TOO_LARGE,
                     exit,
                     "",
-                    Json.error("%s answers with more than %d bytes, which is the limit. Ask for less of it."
+                    Json.error("The output of %s has more than %d bytes, which is the limit. Request less data."
                             .formatted(name(words), limits.bytes())));
         }
         if (exit == Shell.CANCELLED) {
@@ -58,7 +58,7 @@ public final class CallerCommands implements CommandRunner {
                     End.OUT_OF_TIME,
                     exit,
                     "",
-                    Json.error("%s was cancelled: it took longer than %d seconds, or the node stops."
+                    Json.error("%s was cancelled: it took longer than %d seconds, or the node is stopping."
                             .formatted(name(words), limits.time().toSeconds())));
         }
         return new Answer(End.BY_ITSELF, exit, out.text(), error.text());

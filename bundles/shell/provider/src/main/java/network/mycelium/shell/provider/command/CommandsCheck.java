@@ -22,8 +22,8 @@ public final class CommandsCheck implements HealthCheck {
     public Finding look() {
         List<Problem> problems = hidden.get().stream()
                 .map(name -> new Problem(
-                        "two bundles bring the command %s; the one that came first has it".formatted(name),
-                        "unload one of them, or have it name its command otherwise"))
+                        "two bundles provide the command %s; the first one is used".formatted(name),
+                        "unload one of them, or rename its command"))
                 .toList();
         return new Finding(problems.isEmpty() ? "each of its own name" : problems.size() + " hidden", problems);
     }

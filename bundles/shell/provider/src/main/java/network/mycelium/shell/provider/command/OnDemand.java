@@ -49,7 +49,7 @@ public final class OnDemand {
                 "%s comes with the component %s, which is not loaded.".formatted(wanted.name(), wanted.component());
         Called load = commands.find(List.of("component", "load", wanted.component()))
                 .orElseThrow(() -> new IllegalStateException(
-                        why + " Nothing here can load it; `node health` tells what is wrong."));
+                        why + " The command `component load` is not available. See `node health`."));
         try {
             load.command().check(user);
         } catch (IllegalArgumentException e) {

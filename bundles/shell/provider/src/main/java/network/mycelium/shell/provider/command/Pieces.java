@@ -55,7 +55,7 @@ final class Pieces implements Appendable {
         out.append(piece, 0, end);
         piece.delete(0, end);
         if (out.checkError()) {
-            throw new IOException("Nobody takes the answer any more.");
+            throw new IOException("The caller has stopped reading the output.");
         }
     }
 }

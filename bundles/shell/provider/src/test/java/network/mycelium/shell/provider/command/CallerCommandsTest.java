@@ -151,7 +151,7 @@ class CallerCommandsTest {
                 "all");
         Answer answer = run(Access.FULL, "test", "all");
         assertThat(answer.end()).isEqualTo(End.TOO_LARGE);
-        assertThat(answer.error()).contains("test all answers with more than 65536 bytes");
+        assertThat(answer.error()).contains("The output of test all has more than 65536 bytes");
         assertThat(read[0]).isLessThan(1000);
     }
 
