@@ -5,25 +5,46 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mycelium.node.command.JsonText;
 
-/// On which lines of a JSON text its values stand, by their paths, as `directives.weather.on` or `ports[0]`.
+/// The line of each value of an apply file by its path, such as `directives.weather.on` or `ports[0]`, and the text of
+/// each fractional number.
 final class Places {
-    private final String text;
+    /// Characters of all paths and values, plus [#OVERHEAD] for each. This limits the heap that a file can take, also
+    /// if YAML aliases multiply its content.
+    private static final int BUDGET = 12 << 20;
+
+    private static final int OVERHEAD = 64;
+
     private final Map<String, Integer> lines = new HashMap<>();
     private final Map<String, String> literals = new HashMap<>();
-    private int at;
-    private int line = 1;
+    private long used;
 
-    private Places(String text) {
-        this.text = text;
+    static String field(String path, String name) {
+        return path.isEmpty() ? name : path + "." + name;
     }
 
-    /// @param json that [JsonText] has read
-    static Places of(String json) {
-        var places = new Places(json);
-        places.value("");
-        return places;
+    static String item(String path, int index) {
+        return path + "[" + index + "]";
+    }
+
+    /// @param size of the value in characters
+    /// @throws IllegalArgumentException if the file has too many values
+    void add(String path, int line, int size) {
+        used += OVERHEAD + path.length() + size;
+        if (used > BUDGET) {
+            throw new IllegalArgumentException(
+                    "Too many values at line %d, with aliases expanded. Split the file.".formatted(line));
+        }
+        lines.put(path, line);
+    }
+
+    /// Errors name the line of a field's name, not that of its value.
+    void named(String path, int line) {
+        lines.put(path, line);
+    }
+
+    void literal(String path, String text) {
+        literals.put(path, text);
     }
 
     boolean has(String path) {
@@ -36,85 +57,24 @@ final class Places {
             case Double _ -> literals.get(path);
             case Map<?, ?> map -> {
                 Map<Object, Object> all = new LinkedHashMap<>();
-                map.forEach((name, inner) -> all.put(name, asWritten(path + "." + name, inner)));
+                map.forEach((name, inner) -> all.put(name, asWritten(field(path, name.toString()), inner)));
                 yield all;
             }
             case List<?> list -> {
                 List<Object> all = new ArrayList<>();
-                list.forEach(inner -> all.add(asWritten("%s[%d]".formatted(path, all.size()), inner)));
+                list.forEach(inner -> all.add(asWritten(item(path, all.size()), inner)));
                 yield all;
             }
             case null, default -> value;
         };
     }
 
-    /// The line of a value; if there is none under that path, of what it would be in.
+    /// The line of a value, or of its closest ancestor if the file does not have it.
     int line(String path) {
         String known = path;
-        while (!lines.containsKey(known)) {
+        while (!known.isEmpty() && !lines.containsKey(known)) {
             known = known.substring(0, Math.max(0, Math.max(known.lastIndexOf('.'), known.lastIndexOf('['))));
         }
-        return lines.get(known);
-    }
-
-    private void value(String path) {
-        space();
-        lines.put(path, line);
-        switch (text.charAt(at)) {
-            case '{' -> {
-                for (at++; !ends('}'); ) {
-                    String name = (String) JsonText.parse(string());
-                    // The name is where people look.
-                    int named = line;
-                    space();
-                    at++;
-                    String inner = path.isEmpty() ? name : path + "." + name;
-                    value(inner);
-                    lines.put(inner, named);
-                }
-            }
-            case '[' -> {
-                int item = 0;
-                for (at++; !ends(']'); item++) {
-                    value("%s[%d]".formatted(path, item));
-                }
-            }
-            case '"' -> string();
-            default -> {
-                int from = at;
-                while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
-                    at++;
-                }
-                literals.put(path, text.substring(from, at));
-            }
-        }
-    }
-
-    /// Past a comma, or past the end.
-    private boolean ends(char end) {
-        space();
-        char next = text.charAt(at);
-        if (next == end || next == ',') {
-            at++;
-            space();
-        }
-        return next == end;
-    }
-
-    /// With its quotes.
-    private String string() {
-        int from = at++;
-        while (text.charAt(at) != '"') {
-            at += text.charAt(at) == '\\' ? 2 : 1;
-        }
-        at++;
-        return text.substring(from, at);
-    }
-
-    private void space() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            line += text.charAt(at) == '\n' ? 1 : 0;
-            at++;
-        }
+        return lines.getOrDefault(known, 1);
     }
 }

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import network.mycelium.component.director.statement.RoleCodec;
 import network.mycelium.node.command.JsonText;
 
-/// What a network should run, as a file says it: JSON with the file's name, and below each kind its parts by their
-/// names. Fields that begin with `x-` belong to whoever wrote them.
+/// The desired state of a network, from a file in YAML or JSON: its name, and below each kind its parts by name.
+/// `$schema` and fields that start with `x-` are ignored.
 ///
 /// @param path where the file is, for people
 /// @param name by which the network knows it
@@ -22,27 +22,29 @@ record StateFile(String path, String name, Map<String, Map<String, Map<String, O
     static final int MAX_PARTS = 1_000;
 
     private static final String NAME = "name";
+    private static final Pattern YAML_NAME = Pattern.compile("(?i).*\\.ya?ml");
     /// The kinds whose fields become the arguments of a command.
     private static final Set<String> AS_ARGUMENTS = Set.of("directives", "policies", "roles", "tasks");
     /// What a part's fault begins with: a field's path and a colon, or the option that says the same.
     private static final Pattern ABOUT = Pattern.compile("(?s)(?:--([a-z-]+) .*|([^ :]+): (.*))");
 
-    /// @throws IllegalArgumentException if it is none, saying on which line, and what to do
+    /// @throws IllegalArgumentException with the line and the remedy, if the text is invalid
     static StateFile parse(String path, String text) {
+        var places = new Places();
         Object read;
         try {
-            read = JsonText.parse(text);
+            read = read(path, text, places);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(path + ": " + e.getMessage(), e);
         }
-        Places places = Places.of(text);
         var file = new StateFile(path, "", new LinkedHashMap<>(), places);
         Map<String, Object> fields = file.object("", read);
-        Object name = fields.get(NAME);
-        if (!(name instanceof String given) || !RoleCodec.isName(given)) {
+        Object name = places.asWritten(NAME, fields.get(NAME));
+        String given = name instanceof String || name instanceof Long ? name.toString() : "";
+        if (!RoleCodec.isName(given)) {
             throw file.fault(
                     NAME,
-                    "a file has a name, by which the network knows what came by it: letters, digits, '.', '_' and '-', as \"name\": \"home\"");
+                    "the file needs a name, by which the network tracks what it created: letters, digits, '.', '_' and '-', as \"name\": \"home\"");
         }
         int parts = 0;
         for (var field : fields.entrySet()) {
@@ -60,20 +62,27 @@ record StateFile(String path, String name, Map<String, Map<String, Map<String, O
             }
         }
         if (parts > MAX_PARTS) {
-            throw new IllegalArgumentException("%s has %d parts, and %d are the most: make several files of it."
-                    .formatted(path, parts, MAX_PARTS));
+            throw new IllegalArgumentException(
+                    "%s has %d parts; the limit is %d. Split the file.".formatted(path, parts, MAX_PARTS));
         }
         return new StateFile(path, given, file.kinds, places);
     }
 
-    /// Whether a field belongs to whoever wrote it.
-    static boolean isOwn(String field) {
-        return field.startsWith("x-");
+    /// JSON is not left to the YAML parser, which refuses some valid JSON, such as long keys.
+    private static Object read(String path, String text, Places places) {
+        boolean isJson = YAML_NAME.matcher(path).matches() ? JsonText.isValue(text) : JsonSource.isLikely(text);
+        return isJson ? JsonSource.read(text, places) : YamlSource.read(text, places);
     }
 
+    /// Whether a field is for the file's author or editor.
+    static boolean isOwn(String field) {
+        return field.startsWith("x-") || field.equals("$schema");
+    }
+
+    /// A key without a value, as `greeter:` in YAML, has no fields.
     private Map<String, Object> object(String at, Object value) {
-        if (!(value instanceof Map<?, ?> map)) {
-            throw fault(at, "this is an object in braces, {...}");
+        if (!((value == null ? Map.of() : value) instanceof Map<?, ?> map)) {
+            throw fault(at, "expected an object with named fields");
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         map.forEach((name, inner) -> fields.put(name.toString(), inner));

@@ -1,5 +1,8 @@
 package network.mycelium.component.director.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -228,5 +231,24 @@ class ApplyCommandsTest {
 
         assertThat(answer.err()).contains("directives.weather.labels: an item must not contain a comma");
         assertThat(network.said).isEmpty();
+    }
+
+    @Test
+    void yaml_as_windows_saves_it_gives_the_plan_of_the_clean_file() throws Exception {
+        String yaml = "name: a\ndirectives:\n  weather:\n    versions: 1.10\n    labels: {city: Köln, gpu: no}\n";
+        Answer clean = apply(yaml, "--plan");
+        assertThat(clean.out()).contains("versions: 1.10", "labels.city: Köln", "labels.gpu: no");
+        Path file = temp.resolve("home.yaml");
+        for (byte[] saved : List.of(
+                ("\uFEFF" + yaml.replace("\n", " \r\n")).getBytes(UTF_8),
+                ("\uFEFF" + yaml.replace("\n", "\r\n")).getBytes(UTF_16LE),
+                yaml.replace('\n', '\r').getBytes(UTF_8))) {
+            Files.write(file, saved);
+            assertThat(commands.run("network", "apply", file.toString(), "--plan"))
+                    .isEqualTo(clean);
+        }
+        Files.write(file, yaml.getBytes(ISO_8859_1));
+        assertThat(commands.run("network", "apply", file.toString(), "--plan").err())
+                .contains("home.yaml, line 5: invalid UTF-8 at column 21");
     }
 }

@@ -65,21 +65,41 @@ class StateFileTest {
     void what_is_no_such_file_is_refused_with_what_to_do() {
         assertThatThrownBy(() -> parse("{\n  \"name\": \"home\",\n  \"tasks\" {}\n}"))
                 .hasMessageStartingWith("home.json: This is no JSON: at line 3, character 11");
-        assertThatThrownBy(() -> parse("[]")).hasMessageStartingWith("home.json line 1: this is an object");
+        assertThatThrownBy(() -> parse("[]")).hasMessageStartingWith("home.json line 1: expected an object");
         assertThatThrownBy(() -> parse("{}")).hasMessageContaining("as \"name\": \"home\"");
         assertThatThrownBy(() -> parse("{\"name\": \"two words\"}")).hasMessageStartingWith("home.json line 1, name: ");
         assertThatThrownBy(() -> parse("{\"name\": \"home\",\n\"tasks\": {\"forecast\": []}}"))
-                .hasMessageStartingWith("home.json line 2, tasks.forecast: this is an object");
+                .hasMessageStartingWith("home.json line 2, tasks.forecast: expected an object");
     }
 
     @Test
-    void whatever_is_in_a_file_it_is_read_or_refused() {
+    void any_json_is_read_or_refused() {
+        mutate(FILE, "{}[]\",:\\ \n\tx1-e.u/*#");
+    }
+
+    @Test
+    void any_yaml_is_read_or_refused() {
+        mutate("""
+                name: home
+                x-usual: &a {on: 3, versions: 1.10}
+                directives:
+                  greeter: *a
+                  weather:
+                    <<: *a
+                    prefer:
+                      - "zone=a:80\\U00000041"
+                    set:
+                      text: |
+                        a line
+                """, "{}[]\"',:\\ \n\tx1-.uUF&*!%?|>#<");
+    }
+
+    private static void mutate(String sample, String letters) {
         long seed = Seeds.first();
         var random = new Random(seed);
-        String letters = "{}[]\",:\\ \n\tx1-e.u";
         int read = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            var text = new StringBuilder(FILE);
+            var text = new StringBuilder(sample);
             for (int n = random.nextInt(3); n >= 0; n--) {
                 int at = random.nextInt(text.length());
                 switch (random.nextInt(3)) {
