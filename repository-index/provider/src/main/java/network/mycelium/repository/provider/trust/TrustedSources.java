@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.node.text.TextFile;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 
@@ -38,7 +39,8 @@ public final class TrustedSources {
         AtomicFiles.createFolders(file.toAbsolutePath().getParent());
         if (Files.exists(file)) {
             try {
-                read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+                // People repair this file in an editor.
+                read(new String(TextFile.toUtf8(TextFile.bytes(file, TextFile.DEFAULT_LIMIT)), StandardCharsets.UTF_8));
             } catch (IOException e) {
                 unreadable = Optional.of(e);
                 LOG.log(
