@@ -81,6 +81,9 @@ public interface Charters {
         /// An operator has another key.
         record Replace(PeerId peer, PeerId next, Keep keep) implements Change {}
 
+        /// Changes an operator's name.
+        record Rename(PeerId peer, String name) implements Change {}
+
         /// Other recovery keys take the place of those that there are.
         ///
         /// @param keys see [Charters#newCodes]

@@ -168,6 +168,20 @@ public interface NetworkIdentity {
     /// the charter's.
     void revoke(PeerId peer) throws IdentityException;
 
+    /// Signs a certificate with a new name for a member. An operator is renamed by [Charters.Change.Rename].
+    ///
+    /// @throws IdentityException DENIED if the name is invalid or taken, or if the member is an operator
+    default Statement rename(PeerId member, String name) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot rename members.");
+    }
+
+    /// Signs a certificate that replaces all labels of a member.
+    ///
+    /// @throws IdentityException INVALID if the labels are too many, too long or not printable
+    default Statement relabel(PeerId member, Map<String, String> labels) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot change labels.");
+    }
+
     /// Lets one whose membership was taken back in again, under another key.
     ///
     /// @param id the peer id by which it was first known

@@ -2,7 +2,7 @@
 /// ([Statements]) or for some of them alone ([SealedStatements]), and who may ([Charters]). What whoever has the
 /// validators decide needs is [Quorum].
 @Export
-@Version("3.7.0")
+@Version("3.8.0")
 package network.mycelium.identity;
 
 import org.osgi.annotation.bundle.Export;

@@ -584,6 +584,16 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     @Override
+    public Statement rename(PeerId member, String name) throws IdentityException {
+        return membership().rename(member, name);
+    }
+
+    @Override
+    public Statement relabel(PeerId member, Map<String, String> labels) throws IdentityException {
+        return membership().relabel(member, labels);
+    }
+
+    @Override
     public Statement readmit(PeerId id, PeerId next) throws IdentityException {
         return membership().readmit(id, next);
     }

@@ -505,6 +505,22 @@ final class Membership implements JoinProtocol.Issuer, AutoCloseable {
         return said;
     }
 
+    Statement rename(PeerId peer, String name) throws IdentityException {
+        if (isOperator(peer)) {
+            throw new IdentityException(
+                    Kind.DENIED, "An operator's name is in the charter. Change it with `network charter rename`.");
+        }
+        Statement said = certificates.rename(peer, name);
+        audit.append(clock.instant(), "rename", "%s to %s".formatted(peer, name));
+        return said;
+    }
+
+    Statement relabel(PeerId peer, Map<String, String> labels) throws IdentityException {
+        Statement said = certificates.relabel(peer, labels);
+        audit.append(clock.instant(), "label", "%s %s".formatted(peer, labels));
+        return said;
+    }
+
     Statement readmit(PeerId id, PeerId next) throws IdentityException {
         Statement said = certificates.readmit(id, next);
         audit.append(clock.instant(), "readmit", "%s is %s now".formatted(id, next));

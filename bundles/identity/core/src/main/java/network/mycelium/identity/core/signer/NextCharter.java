@@ -116,6 +116,14 @@ public final class NextCharter {
                 draft.recovery());
     }
 
+    /// Changes the name of the operator with this key.
+    public NextCharter rename(Key key, String name) {
+        List<Operator> operators = draft.operators().stream()
+                .map(o -> o.key().equals(key) ? new Operator(name, key, o.since()) : o)
+                .toList();
+        return with(operators, draft.recovery(), draft.threshold(), draft.rules());
+    }
+
     /// Puts other recovery keys in place of those that there are.
     public NextCharter recovery(List<Key> keys) {
         return keyholders(draft.operators(), keys);
@@ -319,6 +327,13 @@ public final class NextCharter {
         before.recovery().stream().filter(key -> !lost.recovery().contains(key)).forEach(recovery::remove);
         lost.recovery().stream().filter(key -> !before.recovery().contains(key)).forEach(recovery::add);
         NextCharter next = keyholders(operators, List.copyOf(recovery));
+        for (Operator operator : lost.operators()) {
+            if (before.operator(operator.key())
+                    .filter(old -> !old.name().equals(operator.name()))
+                    .isPresent()) {
+                next = next.rename(operator.key(), operator.name());
+            }
+        }
         for (Rule rule : lost.rules()) {
             if (!before.rules().contains(rule)) {
                 next = next.rule(rule);

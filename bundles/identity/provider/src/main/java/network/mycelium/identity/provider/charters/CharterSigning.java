@@ -118,6 +118,12 @@ public final class CharterSigning {
                         : RequestedThreshold.applied(added(after, before, add, present), store.holding());
             case Change.Remove(var peer, var _, var _) -> after.remove(name(before, peer));
             case Change.Replace(var peer, var next, var _) -> after.replace(name(before, peer), Key.of(next));
+            case Change.Rename(var peer, var name) -> {
+                if (name(before, peer).equals(name)) {
+                    throw new IdentityException(Kind.INVALID, "The operator is already named %s.".formatted(name));
+                }
+                yield after.rename(Key.of(peer), name);
+            }
             case Change.Recovery(var keys) ->
                 after.recovery(keys.stream().map(Key::of).toList());
             case Change.Decide decide -> decided(after, before, decide);

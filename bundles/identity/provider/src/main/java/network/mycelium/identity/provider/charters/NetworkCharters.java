@@ -90,6 +90,9 @@ public final class NetworkCharters implements Charters {
 
     @Override
     public Proposal propose(Change change, List<String> codes) throws IdentityException {
+        if (change instanceof Change.Rename(PeerId peer, String name)) {
+            certificates.checkName(name, peer);
+        }
         CharterSigning.Draft draft = signing.draft(change, codes);
         Proposal proposal = say(draft, codes);
         if (proposal.missing() == 0) {
@@ -121,7 +124,7 @@ public final class NetworkCharters implements Charters {
             try {
                 endCertificate(change);
             } catch (IdentityException e) {
-                LOG.log(Level.WARNING, "who is no operator any more has a certificate still: {0}", e.getMessage());
+                LOG.log(Level.WARNING, "a certificate was not updated after a charter change: {0}", e.getMessage());
             }
         }
     }
@@ -131,6 +134,8 @@ public final class NetworkCharters implements Charters {
         switch (change) {
             case Change.Remove(PeerId peer, var _, boolean stays) when !stays -> endCertificate(peer, Optional.empty());
             case Change.Replace(PeerId peer, PeerId next, var _) -> endCertificate(peer, Optional.of(next));
+            case Change.Rename(PeerId peer, String name)
+            when certificates.state(peer).isPresent() -> certificates.rename(peer, name);
             default -> {}
         }
     }

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.Statement;
+import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
@@ -23,6 +25,7 @@ import network.mycelium.identity.provider.statements.NetworkStatements;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
 
 /// Makes certificates of members: what an operator's node says of who they are. A generation counts the human
 /// decisions about that, so each beats what a machine, or a thief, said before. Safe from any thread.
@@ -81,7 +84,8 @@ public final class Certificates {
         }
     }
 
-    private void checkName(String name, PeerId peer) throws IdentityException {
+    /// @throws IdentityException DENIED if the name is invalid or another member's
+    public void checkName(String name, PeerId peer) throws IdentityException {
         Optional<String> objection = MemberNames.objection(name);
         if (objection.isPresent()) {
             throw new IdentityException(Kind.DENIED, objection.get());
@@ -91,7 +95,7 @@ public final class Certificates {
                 .toList();
         if (MemberNames.isTaken(name, peer, all)) {
             throw new IdentityException(
-                    Kind.DENIED, "The name %s is another member's; join with another --name".formatted(name));
+                    Kind.DENIED, "The name %s is another member's; choose another name".formatted(name));
         }
     }
 
@@ -215,6 +219,43 @@ public final class Certificates {
     /// Replaces a member's certificate by one of the same generation.
     public void replace(PeerId peer, Member certificate) throws IdentityException {
         certify(known(peer).id(), certificate);
+    }
+
+    /// The generation stays, so a concurrent revocation wins.
+    public Statement rename(PeerId peer, String name) throws IdentityException {
+        MemberState state = known(peer);
+        checkName(name, peer);
+        return reissue(state, CertificateTerms.of(state.member()), name);
+    }
+
+    /// As [#rename]. An operator that only the charter names gets its first certificate.
+    public Statement relabel(PeerId peer, Map<String, String> labels) throws IdentityException {
+        Optional<Operator> uncertified = state(peer).isPresent()
+                ? Optional.empty()
+                : documents.read(holding -> holding.charter().operator(Key.of(peer)));
+        try {
+            if (uncertified.isPresent()) {
+                var terms = new CertificateTerms(Access.STANDARD, List.of(), labels);
+                return certify(
+                        peer.toString(),
+                        terms.certificate(1, Key.of(peer), uncertified.get().name()));
+            }
+            MemberState state = known(peer);
+            CertificateTerms before = CertificateTerms.of(state.member());
+            return reissue(
+                    state,
+                    new CertificateTerms(before.access(), before.roles(), labels),
+                    state.member().name());
+        } catch (IllegalArgumentException e) {
+            throw new IdentityException(Kind.INVALID, e.getMessage() + ".", e);
+        }
+    }
+
+    private Statement reissue(MemberState state, CertificateTerms terms, String name) throws IdentityException {
+        Member present = state.member();
+        return certify(
+                state.id(),
+                terms.certificate(present.generation(), present.firstKey().orElseThrow(), name));
     }
 
     /// For longer: 90 days from now.
