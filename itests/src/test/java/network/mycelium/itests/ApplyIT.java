@@ -68,7 +68,11 @@ class ApplyIT {
             NodeProcess founder = network.founder();
             NodeProcess other = network.member(founder, "other");
             assertThat(agreed(founder))
-                    .contains("+ directives greeter", "priority: 7", "Do that? [y/N]", "+ tasks welcome: done");
+                    .contains(
+                            "+ directives greeter",
+                            "priority: 7",
+                            "Apply these changes? [y/N]",
+                            "+ tasks welcome: done");
             await().atMost(SOON).until(() -> greets(other));
 
             String exported = founder.send("network", "export").ok().out();
@@ -78,14 +82,14 @@ class ApplyIT {
                             .ok()
                             .out()
                             .strip())
-                    .isEqualTo("2 parts are as the file says.");
+                    .isEqualTo("2 parts are unchanged.");
 
             // The exported file has another name, so what came by the first one is that one's still.
             Files.writeString(file, "{\"name\": \"home\"}");
             assertThat(founder.send("network", "apply", file.toString(), "--prune", "--yes")
                             .ok()
                             .out())
-                    .contains("came by the file test, too, and stays");
+                    .contains("also belongs to the file test, and is kept");
             Files.writeString(file, "{\"name\": \"test\"}");
             assertThat(agreed(founder, "--prune")).contains("- directives greeter: done");
             await().atMost(SOON).until(() -> !greets(other));

@@ -67,7 +67,7 @@ class CharterIT {
         assertThat(founder.send("network", "charter", "rule", "directive", "1")
                         .ok()
                         .out())
-                .contains("lacks 1 signatures");
+                .contains("needs more signatures (1)");
         String hash = rows(founder, "network", "charter", "log").stream()
                 .filter(row -> !row.getString("state").equals("holds"))
                 .map(row -> row.getString("hash"))
@@ -81,7 +81,7 @@ class CharterIT {
 
         NodeProcess again = network.node("founder");
         assertThat(again.send("network", "charter", "import", exported).ok().out())
-                .contains("holds now");
+                .contains("is in effect");
         assertThat(again.send("network", "charter", "import", code.toString()).err())
                 .contains("not exported");
         assertThat(again.send("network", "charter").ok().out()).contains("directive: 1");

@@ -319,7 +319,7 @@ class ContainersIT {
                 "{\"name\": \"all\", \"deployments\": {\"filed\": {\"image\": \"busybox\", \"command\": [\"sleep\", \"1000000\"]}}}");
         assertThat(founder.send(apply).ok().out()).contains("+ deployments filed: done");
         await().atMost(SOON).until(() -> network.holders("filed").size() == 1);
-        assertThat(founder.send(apply).ok().out()).startsWith("1 part is as the file says.");
+        assertThat(founder.send(apply).ok().out()).startsWith("1 part is unchanged.");
         Files.writeString(file, "{\"name\": \"all\"}");
         assertThat(founder.send(apply).ok().out()).contains("- deployments filed: done");
         network.awaitGone("filed");

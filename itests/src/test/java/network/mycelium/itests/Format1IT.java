@@ -227,7 +227,7 @@ class Format1IT {
             NodeProcess founder = nodes.getFirst();
             assertThat(founder.send("network", "init", "net", "--threshold", "0")
                             .err())
-                    .contains("expected 1 to 64");
+                    .contains("from 1 to 64");
             var created = new JSONObject(founder.send(
                             "network", "init", "net", "--threshold", "1", "--recovery-file", network.codes(), "--json")
                     .ok()

@@ -139,7 +139,7 @@ class HostileInsiderShellIT {
     void an_order_cannot_make_nodes_sign() throws Exception {
         Answer refused = founder.send("network", "order", "network invite --access full");
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("network:invite is given in each node's own shell only");
+        assertThat(refused.err()).contains("network:invite runs in a node's own shell only");
     }
 
     /// Begins a command and does not wait for its answer.

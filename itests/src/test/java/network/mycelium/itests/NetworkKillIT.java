@@ -100,7 +100,7 @@ class NetworkKillIT {
             return;
         }
         directives++;
-        long number = Long.parseLong(answer.out().replaceAll("(?s).*number (\\d+)\\..*", "$1"));
+        long number = Long.parseLong(answer.out().replaceAll("(?s).*revision (\\d+)\\).*", "$1"));
         // Of two with one number, given on nodes that did not know of each other, either may hold.
         acknowledged.merge(component, new Acknowledged(number, version, on), (a, b) -> a.number() > b.number() ? a : b);
     }

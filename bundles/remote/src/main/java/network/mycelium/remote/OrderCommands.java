@@ -1,17 +1,19 @@
 package network.mycelium.remote;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.KEY_VALUES;
+import static network.mycelium.node.command.ValueType.duration;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,6 +29,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -49,7 +52,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `network:` commands on other nodes: one command on one node, and orders for many.
 @Component(service = CommandGroup.class)
 public final class OrderCommands implements CommandGroup {
-    private static final int PATIENCE_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
+    /// Part of the protocol: `network outcomes` on other nodes, also older ones, matches this text.
     private static final String UNKNOWN = "Nothing is known here of what became";
     private static final Pattern DONE = Pattern.compile("exit \\d{1,10} at (\\d{4}-\\d\\d-\\d\\dT[0-9:.]{5,20}Z)");
 
@@ -71,45 +75,49 @@ public final class OrderCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of(
-                                        "on",
-                                        "NODE COMMAND... | NODE 'COMMAND --WITH-OPTIONS'",
-                                        "Run a command on another node; what is allowed there, your certificate says",
-                                        2,
-                                        1000),
-                                Command.of(
-                                                "order",
-                                                "'COMMAND' [--nodes N,...] [--roles R,...] [--labels K=V,...] [--seconds N]",
-                                                "Have nodes run a command once, before a deadline",
-                                                1,
-                                                1)
-                                        .valued("--nodes", "--roles", "--labels", "--seconds"),
-                                Command.of("orders", "", "Orders that hold", 0, 0),
-                                Command.of("outcome", "ORDER", "What became of an order on this node", 1, 1),
-                                Command.of("outcomes", "ORDER", "What became of an order on each node", 1, 1)))
-                .allow(Access.READ_ONLY, "orders")
-                .usesKey("on", "order", "outcomes")
-                .localOnly("on", "order", "outcomes")
-                .answers(
-                        "[number, command, nodes:texts, roles:texts, labels:texts, given:time, deadline:time, "
-                                + "signers:texts]",
-                        "orders")
-                .answers("{exit:integer, done:time, output}", "outcome");
+        Command on = Command.named("on", "Run a command on another node")
+                .alias("exec")
+                .details(
+                        "This node's access level decides what the other node allows. Quote a command that has options, or put -- before it.")
+                .argument("NODE", "Name or peer ID of the member")
+                .argument("[--] COMMAND...", "The command and its arguments")
+                .usesKey()
+                .localOnly()
+                .example("birch node health")
+                .example("birch 'node log --level ERROR'")
+                .runs(this::on);
+        Command order = Command.named("order", "Sign an order: a command that the selected nodes run once")
+                .details("A node that is down runs the order when it returns before the deadline.")
+                .argument("COMMAND", "The command and its arguments, in quotes")
+                .option("--nodes NODE,...", "Select only these members. Default: all")
+                .option("--roles ROLE,...", "Select only members with one of these roles")
+                .option("--labels KEY=VALUE,...", KEY_VALUES, "Select only members with these labels")
+                .option("--deadline|--seconds DURATION", duration(SECONDS).orElse("1h"), "How long the order is valid")
+                .usesKey()
+                .localOnly()
+                .example("'component update weather' --labels zone=a --deadline 10m")
+                .runs(this::order);
+        Command orders = Command.named("orders", "List the orders whose deadline has not passed")
+                .access(Access.READ_ONLY)
+                .answers("[number, command, nodes:texts, roles:texts, labels:texts, given:time, deadline:time, "
+                        + "signers:texts]")
+                .runs(a -> orders());
+        Command outcome = aboutOrder("outcome", "Show the result of an order on this node")
+                .alias("result")
+                .answers("{exit:integer, done:time, output}")
+                .runs(a -> outcome(a.text("ORDER")));
+        Command outcomes = aboutOrder("outcomes", "Show the result of an order on each node")
+                .alias("results")
+                .usesKey()
+                .localOnly()
+                .runs(a -> outcomes(a.text("ORDER")));
+        return CommandList.of("network", on, order, orders, outcome, outcomes).topic("Remote commands");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "on" -> on(a, out);
-            case "order" -> order(a, out);
-            case "orders" -> orders();
-            case "outcome" -> outcome(a.word(0));
-            case "outcomes" -> outcomes(a.word(0));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private static CommandBuilder aboutOrder(String name, String summary) {
+        return Command.named(name, summary)
+                .argument("ORDER", "Number of the order, as `network orders` lists it")
+                .example("3f9a1c0e7b2d4856");
     }
 
     @Override
@@ -134,14 +142,14 @@ public final class OrderCommands implements CommandGroup {
     }
 
     private Object on(Arguments arguments, PrintStream out) throws Exception {
-        List<String> words = arguments.words().subList(1, arguments.words().size());
+        List<String> words = arguments.all("COMMAND");
         var error = new ByteArrayOutputStream();
         int exit = NetworkIdentity.needed(remote)
-                .run(node(arguments.word(0)), command(words, arguments.has("--json")), out, error);
+                .run(node(arguments.text("NODE")), command(words, arguments.has("--json")), out, error);
         String problem = error.toString(StandardCharsets.UTF_8).strip();
         if (exit != 0) {
             // Whatever else a member may send, there are two kinds of failure.
-            throw new CommandException(exit == UsageException.EXIT ? exit : 1, arguments.word(0) + ": " + problem);
+            throw new CommandException(exit == UsageException.EXIT ? exit : 1, arguments.text("NODE") + ": " + problem);
         }
         return problem.isEmpty() ? null : problem;
     }
@@ -155,22 +163,21 @@ public final class OrderCommands implements CommandGroup {
     }
 
     private void checkRemote(List<String> command) {
-        String name = String.join(":", command.subList(0, Math.min(2, command.size())))
-                .toLowerCase(Locale.ROOT);
+        String[] name = String.join(":", command.subList(0, Math.min(2, command.size())))
+                .split(":", 3);
         for (CommandList list : shell.commands()) {
             for (Command known : list.commands()) {
-                String full = list.scope() + ":" + known.name();
-                boolean called = name.equals(full) || name.startsWith(full + ":");
+                boolean called = name.length > 1 && name[0].equalsIgnoreCase(list.scope()) && known.hasName(name[1]);
                 if (called && (known.usesKey() || known.local())) {
-                    throw new IllegalArgumentException(
-                            "%s is given in each node's own shell only, not by an order.".formatted(full));
+                    throw new IllegalArgumentException("%s:%s runs in a node's own shell only, so it cannot be ordered."
+                            .formatted(list.scope(), known.name()));
                 }
             }
         }
     }
 
     private Object order(Arguments arguments, PrintStream out) throws Exception {
-        List<String> command = CommandLine.words(arguments.word(0));
+        List<String> command = CommandLine.words(arguments.text("COMMAND"));
         // What no node would do is found out here, not on all of them. They may have commands that this one has not.
         checkRemote(command);
         Order given = NetworkIdentity.needed(orders)
@@ -179,14 +186,14 @@ public final class OrderCommands implements CommandGroup {
                         arguments.list("--nodes", "").stream().map(this::node).toList(),
                         arguments.list("--roles", ""),
                         arguments.pairs("--labels"),
-                        Duration.ofSeconds(arguments.number("--seconds", 3600)));
+                        arguments.duration("--deadline"));
         boolean holds = orders.orders().stream().anyMatch(o -> o.id().equals(given.id()));
         if (!arguments.has("--json")
                 && command.stream().anyMatch(word -> !Secrets.hide(word).equals(word))) {
             out.println("Every member can read an order, and with it the secrets in this one.");
         }
         String text = holds
-                ? "Ordered, number %s; `network outcomes %s` tells what became of it."
+                ? "Ordered, number %s; `network outcomes %s` shows the results."
                 : "Proposed, number %s; other operators sign it with `network approve order %s`.";
         return new Shown(
                 text.formatted(given.id(), given.id()),
@@ -218,7 +225,7 @@ public final class OrderCommands implements CommandGroup {
         Outcome outcome = NetworkIdentity.needed(orders)
                 .outcome(id)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "%s of order %s; `network orders` shows those that hold.".formatted(UNKNOWN, id)));
+                        "%s of order %s; `network orders` lists the current orders.".formatted(UNKNOWN, id)));
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("exit", outcome.exit());
         data.put("done", outcome.done());
@@ -262,7 +269,7 @@ public final class OrderCommands implements CommandGroup {
         }
         if (order.isEmpty() && table.rows().isEmpty()) {
             throw new IllegalArgumentException(
-                    "There is no order %s, and no member that is heard knows what became of it; `network orders` shows those that hold."
+                    "There is no order %s, and no reachable member has a result for it; `network orders` lists the current orders."
                             .formatted(id));
         }
         return table;
@@ -280,7 +287,7 @@ public final class OrderCommands implements CommandGroup {
 
     private static String answer(CompletableFuture<String> asked) throws InterruptedException {
         try {
-            return asked.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return asked.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return "does not answer";
         }

@@ -149,7 +149,7 @@ public final class TestNetwork implements AutoCloseable {
             answer = all.getFirst().send(words.toArray(String[]::new));
         }
         String said = answer.ok().out();
-        for (int i = 1; i < all.size() && said.contains("lacks"); i++) {
+        for (int i = 1; i < all.size() && said.contains("network charter sign"); i++) {
             String hash = said.replaceAll("(?s).*network charter sign ([0-9a-f]+).*", "$1");
             NodeProcess next = all.get(i);
             await().atMost(SOON)
@@ -157,7 +157,8 @@ public final class TestNetwork implements AutoCloseable {
                             next.send("network", "charter", "log").ok().out().contains(hash));
             said = next.send("network", "charter", "sign", hash).ok().out();
         }
-        assertThat(said).contains("holds now");
+        // Nodes of earlier releases print the second text.
+        assertThat(said).containsAnyOf("is in effect", "holds now");
         String hash = said.replaceAll("(?s).*Charter \\d+ \\(([0-9a-f]+)\\).*", "$1");
         for (NodeProcess node : all) {
             await().atMost(SOON)

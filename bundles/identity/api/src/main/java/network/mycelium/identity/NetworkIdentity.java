@@ -145,9 +145,8 @@ public interface NetworkIdentity {
         if (found.size() != 1) {
             throw new IllegalArgumentException(
                     found.isEmpty()
-                            ? "There is no member %s; `network members` shows them.".formatted(nameOrPeer)
-                            : "%d members are called %s; say which by the peer id."
-                                    .formatted(found.size(), nameOrPeer));
+                            ? "There is no member %s; `network members` lists them.".formatted(nameOrPeer)
+                            : "%d members are named %s; use the peer ID.".formatted(found.size(), nameOrPeer));
         }
         return found.getFirst();
     }

@@ -102,8 +102,8 @@ public interface Statements {
     /// What to tell people of something that was just said: whether it holds, or waits for more signatures.
     default String told(String kind, String key) {
         return waits(kind, key)
-                ? "Proposed; others sign it with `network approve %s %s`.".formatted(kind, key)
-                : "Signed; it holds now.";
+                ? "Proposed; other operators sign it with `network approve %s %s`.".formatted(kind, key)
+                : "Signed; the change is in effect.";
     }
 
     /// Called after each change to what holds, from any thread, one call at a time; it must not block.

@@ -1,6 +1,9 @@
 package network.mycelium.trust.provider;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.decimal;
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.keyword;
+
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,11 +18,11 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Evidence;
 import network.mycelium.trust.Outcome;
@@ -31,10 +34,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `trust:` how far others can be relied on.
+/// The `trust` commands.
 @Component
 public final class TrustCommands implements CommandGroup {
-    private static final int SHOWN = 20;
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final Trust trust;
@@ -53,61 +55,47 @@ public final class TrustCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "trust",
-                        List.of(
-                                Command.of("list", "", "How far this node trusts whom", 0, 0),
-                                Command.of(
-                                                "why",
-                                                "WHO [--limit N] [--offset N]",
-                                                "Show a score and its evidence, the latest 20 by default",
-                                                1,
-                                                1)
-                                        .valued("--limit", "--offset"),
-                                Command.of(
-                                        "report",
-                                        "WHO ASPECT OUTCOME WORDS",
-                                        "Tell what you saw of a member or a publisher",
-                                        4,
-                                        4),
-                                Command.of(
-                                        "limit",
-                                        "WHO MOST REASON",
-                                        "Have no node trust somebody more than that, 0 to 1; 1 ends it",
-                                        3,
-                                        3)))
-                .allow(Access.READ_ONLY, "list", "why")
-                .usesKey("report", "limit")
-                .answers("[who, score:number, lowerBound:number, evidence:integer]", "list")
-                .answers("{who, score:number, lowerBound:number, evidence:records, more:integer, ...}", "why");
+                "trust",
+                Command.named("list", "List this node's trust scores for members and publishers")
+                        .access(Access.READ_ONLY)
+                        .answers("[who, score:number, lowerBound:number, evidence:integer]")
+                        .runs(a -> list()),
+                aboutSubject("why", "Show a trust score and its evidence, newest first")
+                        .alias("explain")
+                        .option("--limit N", integer(1).orElse(20), "Number of entries to show")
+                        .option("--offset N", integer(0).orElse(0), "Number of entries to skip")
+                        .access(Access.READ_ONLY)
+                        .answers("{who, score:number, lowerBound:number, evidence:records, more:integer, ...}")
+                        .example("birch --limit 50")
+                        .runs(a -> why(subject(a.text("WHO")), a.number("--offset"), a.number("--limit"))),
+                aboutSubject("report", "Record an observation about a member or publisher")
+                        .argument("ASPECT", keyword(Aspect.class), "The part of the score that it affects")
+                        .argument("OUTCOME", keyword(Outcome.class), "How the subject behaved")
+                        .argument("DESCRIPTION", "What you observed")
+                        .usesKey()
+                        .example("birch reliability wrong 'lost a replica'")
+                        .runs(this::report),
+                aboutSubject("limit", "Set an upper limit for a trust score on all nodes")
+                        .argument("MAX", decimal(0, 1), "The highest score; 1 removes the limit")
+                        .argument("REASON", "The reason, which is signed with the decision")
+                        .usesKey()
+                        .example("birch 0.3 'unreliable disk'")
+                        .runs(this::limit));
+    }
+
+    private static CommandBuilder aboutSubject(String name, String summary) {
+        return Command.named(name, summary).argument("WHO", "A member's name, a peer ID or a publisher's key");
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
-        return switch (kind) {
-            case "WHO" -> identity.members().stream().map(Member::name).toList();
-            case "ASPECT" -> names(Aspect.values());
-            case "OUTCOME" -> names(Outcome.values());
-            default -> List.of();
-        };
-    }
-
-    private static List<String> names(Enum<?>... values) {
-        return Stream.of(values).map(TrustCommands::text).toList();
+        return kind.equals("WHO")
+                ? identity.members().stream().map(Member::name).toList()
+                : List.of();
     }
 
     private static String text(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "list" -> list();
-            case "why" -> why(subject(a.word(0)), a.number("--offset", 0), a.number("--limit", SHOWN));
-            case "report" -> report(a);
-            case "limit" -> limit(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
     }
 
     private Table list() {
@@ -134,9 +122,6 @@ public final class TrustCommands implements CommandGroup {
     }
 
     private Shown why(PeerId subject, int offset, int limit) {
-        if (offset < 0 || limit < 1) {
-            throw new UsageException("--limit is 1 or more, and --offset 0 or more.");
-        }
         Standing standing = trust.of(subject);
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("who", name(subject));
@@ -160,32 +145,24 @@ public final class TrustCommands implements CommandGroup {
     /// Whoever the charter names for that decides it, for all nodes.
     private String limit(Arguments a) throws Exception {
         Statements said = NetworkIdentity.needed(statements);
-        var limit = new TrustLimit(a.word(1, Double::valueOf), a.word(2));
-        String subject = subject(a.word(0)).toString();
+        var limit = new TrustLimit(a.decimal("MAX"), a.text("REASON"));
+        String subject = subject(a.text("WHO")).toString();
         said.publish(TrustLimit.KIND, subject, limit.body(), FOREVER);
         return said.told(TrustLimit.KIND, subject);
     }
 
     private Shown report(Arguments a) {
-        PeerId subject = subject(a.word(0));
-        boolean counts =
-                trust.report(subject, one(Aspect.values(), a.word(1)), one(Outcome.values(), a.word(2)), a.word(3));
+        PeerId subject = subject(a.text("WHO"));
+        boolean counts = trust.report(
+                subject, a.get("ASPECT", Aspect.class), a.get("OUTCOME", Outcome.class), a.text("DESCRIPTION"));
         return new Shown(
                 counts
-                        ? "It counts: %s has %s now."
+                        ? "Recorded. The score of %s is now %s."
                                 .formatted(
                                         name(subject),
                                         PublisherPolicy.shown(trust.of(subject).score()))
-                        : "It does not count: the same was told less than a minute ago, or it is of this node itself.",
+                        : "Ignored: the same was reported less than a minute ago, or the subject is this node.",
                 Map.of("counts", counts));
-    }
-
-    private static <E extends Enum<E>> E one(E[] values, String word) {
-        return Stream.of(values)
-                .filter(value -> text(value).equals(word))
-                .findFirst()
-                .orElseThrow(() -> new UsageException(
-                        "There is no %s; there are %s.".formatted(word, String.join(", ", names(values)))));
     }
 
     /// A member by its name, a node by its peer id, or a publisher by its key.

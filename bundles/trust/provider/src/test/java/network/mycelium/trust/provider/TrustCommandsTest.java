@@ -35,7 +35,7 @@ class TrustCommandsTest {
         assertThat(shell.run("trust", "list").out()).contains("oak", "0.5", "0.24");
         assertThat(shell.run("trust", "report", "oak", "accuracy", "wrong", "sent other bytes")
                         .out())
-                .contains("oak has 0.45 now");
+                .contains("The score of oak is now 0.45");
         assertThat(shell.run("trust", "report", "oak", "accuracy", "wrong", "sent other bytes")
                         .out())
                 .contains("less than a minute ago");
@@ -88,7 +88,9 @@ class TrustCommandsTest {
         assertThat(shell.run("trust", "report", "oak", "looks", "wrong", "x"))
                 .satisfies(answer -> assertThat(answer.exit()).isEqualTo(64))
                 .satisfies(answer -> assertThat(answer.err()).contains("reliability, accuracy"));
-        assertThat(shell.group().names("OUTCOME", "report", List.of())).contains("absent");
+        assertThat(shell.run("trust", "report", "oak", "Accuracy", "ABSENT", "x")
+                        .exit())
+                .isZero();
         assertThat(shell.group().names("WHO", "why", List.of())).containsExactly("oak");
     }
 

@@ -11,24 +11,21 @@ import network.mycelium.component.Directive.Preference;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Spread;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.UsageException;
 
-/// What `network direct` says of an instance beside what it says of any component.
+/// The options of `network direct` that apply only to an instance.
 final class InstanceOptions {
-    static final String USAGE =
-            "[--needs memory=MIB,processors=N,DEVICE=N] [--spread LABEL[=MOST]] [--prefer PEER:WEIGHT|KEY=VALUE:WEIGHT,...]";
-    static final String[] VALUED = {"--needs", "--spread", "--prefer"};
+    private static final List<String> NAMES = List.of("--needs", "--spread", "--prefer");
 
     private InstanceOptions() {}
 
     static Directive with(Directive directive, String instance, Arguments arguments) {
-        boolean isAny = false;
-        for (String option : VALUED) {
-            isAny |= !arguments.option(option, "").isEmpty();
-        }
         if (instance.isEmpty()) {
-            if (isAny) {
-                throw new UsageException("Only an instance, COMPONENT/INSTANCE, takes %s.".formatted(USAGE));
+            for (String option : NAMES) {
+                if (!arguments.option(option, "").isEmpty()) {
+                    throw new UsageException("Option %s requires an instance: COMPONENT/INSTANCE.".formatted(option));
+                }
             }
             return directive;
         }
@@ -41,30 +38,41 @@ final class InstanceOptions {
 
     private static Needs needs(Map<String, String> said) {
         Map<String, Integer> devices = new HashMap<>();
-        double memory = 0;
+        long memory = 0;
         double processors = 0;
         for (var one : said.entrySet()) {
-            double number = number("--needs", one.getKey(), one.getValue());
+            String amount = one.getValue();
             switch (one.getKey()) {
-                case "memory" -> memory = number;
-                case "processors" -> processors = number;
-                default -> devices.put(one.getKey(), (int) number);
+                case "memory" -> memory = mebibytes(amount);
+                case "cpus", "processors" -> processors = number("--needs", amount);
+                default -> devices.put(one.getKey(), (int) number("--needs", amount));
             }
         }
-        return new Needs((long) memory, processors, devices);
+        return new Needs(memory, processors, devices);
     }
 
-    private static double number(String option, String what, String text) {
+    private static long mebibytes(String amount) {
+        if (!amount.matches("(?i).*[kmgtib]")) {
+            return (long) number("--needs", amount);
+        }
+        try {
+            return Math.ceilDiv(Sizes.parse(amount), 1L << 20);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("Invalid --needs: " + e.getMessage(), e);
+        }
+    }
+
+    private static double number(String option, String text) {
         try {
             return Double.parseDouble(text);
         } catch (NumberFormatException e) {
-            throw new UsageException("%s takes a number for %s, not %s".formatted(option, what, text), e);
+            throw new UsageException("Invalid %s \"%s\": expected a number.".formatted(option, text), e);
         }
     }
 
     private static Spread spread(String text) {
         String[] parts = text.split("=", 2);
-        return new Spread(parts[0], parts.length < 2 ? 0 : (int) number("--spread", parts[0], parts[1]));
+        return new Spread(parts[0], parts.length < 2 ? 0 : (int) number("--spread", parts[1]));
     }
 
     private static List<Preference> preferences(List<String> words) {
@@ -72,30 +80,30 @@ final class InstanceOptions {
         for (String word : words) {
             int colon = word.lastIndexOf(':');
             if (colon < 0) {
-                throw new UsageException("--prefer takes members with their weight, as zone=a:80, not " + word);
+                throw new UsageException(
+                        "Invalid --prefer \"%s\": expected nodes and a weight, as in zone=a:80.".formatted(word));
             }
-            all.add(new Preference(
-                    word.substring(0, colon), (int) number("--prefer", word, word.substring(colon + 1))));
+            all.add(new Preference(word.substring(0, colon), (int) number("--prefer", word.substring(colon + 1))));
         }
         return all;
     }
 
-    /// An instance's settings change in waves where one of the options of a roll-out is given.
+    /// An instance's settings change in waves where one of the rollout options is given.
     ///
     /// @param present what is directed of it now
     static Optional<Rollout> rollout(Optional<Directive> present, Arguments arguments) {
         boolean isAsked = List.of("--canaries", "--wave", "--window", "--failures").stream()
-                .anyMatch(option -> !arguments.option(option, "").isEmpty());
+                .anyMatch(arguments::has);
         if (!isAsked) {
             return Optional.empty();
         }
         Directive before = present.orElseThrow(() -> new UsageException(
-                "What is directed the first time has nothing to change from: leave out --wave and the like."));
+                "A new instance has no settings to roll out from. Omit --canaries, --wave, --window and --failures."));
         return Optional.of(Rollout.ofSettings(
                 before.settings(),
-                arguments.number("--canaries", 1),
-                arguments.number("--wave", 25),
-                arguments.number("--window", 300),
-                arguments.number("--failures", 0)));
+                arguments.number("--canaries"),
+                arguments.number("--wave"),
+                arguments.number("--window"),
+                arguments.number("--failures")));
     }
 }

@@ -1,5 +1,9 @@
 package network.mycelium.component.director.command;
 
+import static java.time.temporal.ChronoUnit.MINUTES;
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.duration;
+
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +36,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `node:maintenance` drains the node, and keeps new work off it for a while.
 @Component
 public final class MaintenanceCommands implements CommandGroup {
-    private static final int DEADLINE_SECONDS = 600;
     private static final Duration POLL = Duration.ofMillis(250);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -49,25 +52,33 @@ public final class MaintenanceCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "node",
-                List.of(Command.of(
-                                "maintenance",
-                                "[MINUTES | off] [--deadline SECONDS] [--detach]",
-                                "Drain this node and wait for that; load and update nothing here for a while",
-                                0,
-                                1)
-                        .flags("--detach")
-                        .valued("--deadline")));
+                Command.named("maintenance", "Drain this node and keep new work off it for a while")
+                        .alias("drain")
+                        .details(
+                                "The command waits until all replicas that can move have moved. Without an argument, it shows the state of the drain.")
+                        .argument(
+                                "[DURATION | off]",
+                                duration(MINUTES).or("off"),
+                                "How long the maintenance lasts, or off to end it")
+                        .option(
+                                "--deadline DURATION",
+                                duration(SECONDS).orElse("10m"),
+                                "How long to wait for the drain before the command fails")
+                        .option("--detach", "Return without waiting for the drain")
+                        .example("30m --deadline 5m")
+                        .example("off")
+                        .runs(this::maintain));
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
+    private Object maintain(Arguments a, PrintStream out) throws Exception {
         String duration = a.word(0, "");
-        boolean hasDeadline = !a.all("--deadline").isEmpty();
+        boolean hasDeadline = a.has("--deadline");
         if ((duration.isEmpty() || duration.equals("off")) && (hasDeadline || a.has("--detach"))) {
-            throw new UsageException("--deadline and --detach require MINUTES, as in `node maintenance 30 --detach`.");
+            throw new UsageException(
+                    "Options --deadline and --detach require DURATION, as in `node maintenance 30m --detach`.");
         }
         if (hasDeadline && a.has("--detach")) {
-            throw new UsageException("--detach does not wait, so it takes no --deadline.");
+            throw new UsageException("Options --deadline and --detach are mutually exclusive.");
         }
         Director directs = NetworkIdentity.needed(director);
         if (duration.isEmpty()) {
@@ -77,24 +88,14 @@ public final class MaintenanceCommands implements CommandGroup {
         }
         if (duration.equals("off")) {
             directs.maintain(Optional.empty());
-            return ended("The node takes part again.");
+            return ended("Maintenance has ended.");
         }
-        int deadline = a.number("--deadline", DEADLINE_SECONDS);
-        if (deadline < 0) {
-            throw new UsageException("Invalid --deadline %d: expected 0 or more seconds.".formatted(deadline));
-        }
-        Instant end = Instant.now().plus(Duration.ofMinutes(minutes(duration)));
+        Duration deadline = a.duration("--deadline");
+        Instant end = Instant.now().plus(a.duration("DURATION"));
         directs.maintain(Optional.of(end));
         List<Remaining> left =
                 a.has("--detach") ? remaining(directs) : await(directs, deadline, a.has("--json") ? null : out);
         return status(end, " `node maintenance off` ends it.", left);
-    }
-
-    private static int minutes(String text) {
-        if (!text.matches("\\d{1,9}")) {
-            throw new UsageException("Maintenance takes a number of minutes, or off, not " + text);
-        }
-        return Integer.parseInt(text);
     }
 
     private List<Remaining> remaining(Director directs) {
@@ -111,7 +112,7 @@ public final class MaintenanceCommands implements CommandGroup {
     ///
     /// @param out for progress; null for none
     /// @return what cannot move
-    private List<Remaining> await(Director directs, int seconds, PrintStream out)
+    private List<Remaining> await(Director directs, Duration deadline, PrintStream out)
             throws CommandException, InterruptedException {
         long begun = System.nanoTime();
         Set<Remaining> shown = new HashSet<>();
@@ -120,11 +121,11 @@ public final class MaintenanceCommands implements CommandGroup {
             if (left.stream().allMatch(Remaining::blocked)) {
                 return left;
             }
-            if (System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(seconds)) {
+            if (System.nanoTime() - begun >= deadline.toNanos()) {
                 throw new CommandException(
                         1,
                         "The node is not drained after %d s.%s%nThe drain continues; `node maintenance` shows it."
-                                .formatted(seconds, lines(left)));
+                                .formatted(deadline.toSeconds(), lines(left)));
             }
             if (out != null && System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(1)) {
                 left.stream().filter(one -> !one.blocked() && shown.add(one)).forEach(one -> out.println(line(one)));

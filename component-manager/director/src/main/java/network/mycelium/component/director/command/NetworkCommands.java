@@ -1,6 +1,14 @@
 package network.mycelium.component.director.command;
 
-import java.io.PrintStream;
+import static java.time.temporal.ChronoUnit.HOURS;
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.KEY_VALUE;
+import static network.mycelium.node.command.ValueType.KEY_VALUES;
+import static network.mycelium.node.command.ValueType.SIZE_MIB;
+import static network.mycelium.node.command.ValueType.duration;
+import static network.mycelium.node.command.ValueType.integer;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,6 +28,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
@@ -31,37 +40,15 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:` says what the network that this node belongs to should run.
+/// The `network` commands that create and change directives.
 @Component(service = CommandGroup.class)
 public final class NetworkCommands implements CommandGroup {
-    private static final Duration FOREVER = Duration.ofDays(100 * 365);
+    /// Topics of `help`.
+    public static final String DIRECTIVES = "Directives";
 
-    /// Its options are the fields of a directive in a file, too.
-    public static final Command DIRECT = Command.of(
-                    "direct",
-                    "COMPONENT[/INSTANCE][@VERSIONS] [--on all|none|demand|N] [--roles R,...] [--labels K=V,...] [--memory MIB] [--processors N] [--priority N] [--hours N] [--from VERSIONS [--canaries N] [--wave PERCENT] [--window SECONDS] [--failures N]] [--set [PID/]KEY=VALUE ...] [--once [--unfenced]] "
-                            + InstanceOptions.USAGE + " [--force] [--dry-run]",
-                    "Say what should run in the network",
-                    1,
-                    1)
-            .flags("--force", "--once", "--unfenced", "--dry-run")
-            .valued(
-                    "--set",
-                    "--on",
-                    "--roles",
-                    "--labels",
-                    "--memory",
-                    "--processors",
-                    "--priority",
-                    "--hours",
-                    "--from",
-                    "--canaries",
-                    "--wave",
-                    "--window",
-                    "--failures",
-                    "--needs",
-                    "--spread",
-                    "--prefer");
+    static final String ROLLOUTS = "Rollouts";
+
+    private static final Duration FOREVER = Duration.ofDays(100 * 365);
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -79,40 +66,84 @@ public final class NetworkCommands implements CommandGroup {
         this.index = index;
     }
 
-    private static List<Command> all() {
-        return List.of(
-                DIRECT,
-                Command.of(
-                        "undirect",
-                        "COMPONENT[/INSTANCE]",
-                        "Take back what was directed: nodes unload what nobody else needs",
-                        1,
-                        1),
-                Command.of("pause", "COMPONENT[/INSTANCE]", "Let no further node change its version", 1, 1),
-                Command.of("resume", "COMPONENT[/INSTANCE]", "Let a paused roll-out go on", 1, 1),
-                Command.of(
-                        "rollback",
-                        "COMPONENT[/INSTANCE]",
-                        "Stop a roll-out: all nodes back to the versions before it, at once",
-                        1,
-                        1));
+    /// The declaration of `network direct`. Its options are also the fields of a directive in an apply file.
+    public static CommandBuilder directSyntax() {
+        return Command.named("direct", "Schedule a component on the nodes of the network")
+                .alias("schedule")
+                .details(
+                        "This signs a directive, which replaces the previous one for the component. The rollout options apply with --from, or to an instance whose settings change.")
+                .argument(
+                        "COMPONENT[/INSTANCE][@VERSIONS]",
+                        parsedBy(NetworkCommands::checked),
+                        "The component, optionally with an instance name and a version or range")
+                .option(
+                        "--on|--replicas all|none|demand|N",
+                        integer(0).or("all", "none", "demand"),
+                        "Number of nodes; demand loads it where it is used. Default: all, or 1 with --once")
+                .option("--roles ROLE,...", "Select only nodes with one of these roles")
+                .option("--labels KEY=VALUE,...", KEY_VALUES, "Select only nodes with these labels")
+                .option("--memory SIZE", SIZE_MIB.orElse(0), "Select only nodes with at least this much memory")
+                .option("--cpus|--processors N", integer(0).orElse(0), "Select only nodes with at least this many CPUs")
+                .option(
+                        "--priority N",
+                        integer(0).orElse(0),
+                        "When capacity or memory is short, higher priorities are placed first and evicted last")
+                .option(
+                        "--ttl|--hours DURATION",
+                        duration(HOURS),
+                        "Remove the directive after this many whole hours. Default: never")
+                .option("--set [PID/]KEY=VALUE...", KEY_VALUE, "A setting of the component")
+                .option("--from VERSIONS", "Roll out in waves from these versions, and roll back to them on failure")
+                .option("--canaries N", integer(0).orElse(1), "Number of nodes in the first wave")
+                .option("--wave PERCENT", integer(1, 100).orElse(25), "Share of the nodes in each later wave")
+                .option(
+                        "--window DURATION",
+                        duration(SECONDS).orElse("5m"),
+                        "How long a wave must stay healthy before the next one starts")
+                .option("--failures N", integer(0).orElse(0), "Number of nodes that may fail without a rollback")
+                .option("--once", "Run on at most one node at a time, with a fencing lease")
+                .option("--unfenced", "With --once, use no lease; a partition may then run two copies")
+                .option(
+                        "--needs RESOURCE=AMOUNT,...",
+                        KEY_VALUES,
+                        "What each replica of an instance reserves: memory=SIZE, cpus=N or DEVICE=N")
+                .option(
+                        "--spread LABEL[=MAX]",
+                        "Spread an instance over the values of this label, with at most MAX replicas for each")
+                .option(
+                        "--prefer NODES:WEIGHT,...",
+                        "Nodes that an instance prefers, by peer ID or KEY=VALUE, as in zone=a:80")
+                .option("--force", "Sign the directive even if it cannot run now")
+                .option("--dry-run", "Show which nodes would be chosen and why, and sign nothing")
+                .usesKey()
+                .example("weather --on 3 --labels zone=a")
+                .example("weather@2.0.0 --from 1.0.0 --wave 50 --window 90s");
     }
 
     @Override
     public CommandList commands() {
-        return CommandList.of("network", all()).usesKey("direct", "undirect", "pause", "resume", "rollback");
+        Command undirect = aboutDirective("undirect", "Remove a directive; nodes unload what nothing else needs")
+                .alias("unschedule")
+                .runs(a -> undirect(a.text("COMPONENT")));
+        Command pause = aboutDirective("pause", "Pause a rollout; no further node changes its version")
+                .topic(ROLLOUTS)
+                .runs(a -> again(a.text("COMPONENT"), d -> d.with(rollout(d).paused(true))));
+        Command resume = aboutDirective("resume", "Resume a paused rollout")
+                .topic(ROLLOUTS)
+                .runs(a -> again(a.text("COMPONENT"), d -> d.with(rollout(d).paused(false))));
+        Command rollback = aboutDirective(
+                        "rollback", "Stop a rollout and return all nodes to the previous version at once")
+                .topic(ROLLOUTS)
+                .runs(a -> again(a.text("COMPONENT"), d -> rollout(d).undo(d)));
+        return CommandList.of("network", directSyntax().runs(this::direct), undirect, pause, resume, rollback)
+                .topic(DIRECTIVES);
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "direct" -> direct(a);
-            case "undirect" -> undirect(a.word(0));
-            case "pause" -> again(a.word(0), d -> d.with(rollout(d).paused(true)));
-            case "resume" -> again(a.word(0), d -> d.with(rollout(d).paused(false)));
-            case "rollback" -> again(a.word(0), d -> rollout(d).undo(d));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private static CommandBuilder aboutDirective(String name, String summary) {
+        return Command.named(name, summary)
+                .argument("COMPONENT[/INSTANCE]", "The component or instance of the directive")
+                .usesKey()
+                .example("weather");
     }
 
     @Override
@@ -129,19 +160,15 @@ public final class NetworkCommands implements CommandGroup {
                 identity.members().stream()
                         .flatMap(member -> member.roles().stream())
                         .toList();
-            case "--on" -> List.of("all", "none", "demand");
             default -> List.of();
         };
     }
 
     /// What components are set to, each `KEY=VALUE`.
-    public static Map<String, String> settings(List<String> words) {
+    static Map<String, String> settings(List<String> words) {
         Map<String, String> settings = new LinkedHashMap<>();
         for (String word : words) {
             int equals = word.indexOf('=');
-            if (equals <= 0) {
-                throw new UsageException("A setting is written KEY=VALUE or PID/KEY=VALUE, not " + word + ".");
-            }
             if (settings.put(word.substring(0, equals), word.substring(equals + 1)) != null) {
                 throw new UsageException(word.substring(0, equals) + " is set twice.");
             }
@@ -150,7 +177,7 @@ public final class NetworkCommands implements CommandGroup {
     }
 
     private Object direct(Arguments arguments) throws Exception {
-        // What makes no sense is told first, in a network or not.
+        // Invalid arguments are reported first, also outside a network.
         Directive asked = directive(arguments, this::find);
         Director directs = NetworkIdentity.needed(director);
         return arguments.has("--dry-run")
@@ -158,12 +185,12 @@ public final class NetworkCommands implements CommandGroup {
                 : told(directs.direct(asked, arguments.has("--force")));
     }
 
-    /// What the words after `network direct` say.
+    /// The directive that the arguments of `network direct` describe.
     ///
     /// @param present gives what is directed under a key now: settings of an instance change from that
-    /// @throws IllegalArgumentException if they make no sense
+    /// @throws IllegalArgumentException if they are invalid
     public static Directive directive(Arguments arguments, Function<String, Optional<Directive>> present) {
-        String[] parts = arguments.word(0, NetworkCommands::checked).split("@", 2);
+        String[] parts = arguments.text("COMPONENT").split("@", 2);
         var key = InstanceCodec.Key.parse(parts[0]);
         var asked = new Directive(
                 key.component(),
@@ -171,9 +198,9 @@ public final class NetworkCommands implements CommandGroup {
                 new Directive.Selector(
                         arguments.list("--roles", ""),
                         arguments.pairs("--labels"),
-                        new Directive.Resources(arguments.number("--memory", 0), arguments.number("--processors", 0))),
-                count(arguments.option("--on", arguments.has("--once") ? "1" : "all")),
-                arguments.number("--priority", 0),
+                        new Directive.Resources(arguments.number("--memory"), arguments.number("--cpus"))),
+                count(arguments),
+                arguments.number("--priority"),
                 key.instance().isEmpty()
                         ? rollout(arguments)
                         : InstanceOptions.rollout(present.apply(parts[0]), arguments),
@@ -209,7 +236,7 @@ public final class NetworkCommands implements CommandGroup {
     private static Directive.Once once(Arguments arguments) {
         if (!arguments.has("--once")) {
             if (arguments.has("--unfenced")) {
-                throw new UsageException("--unfenced says how --once is kept; give both.");
+                throw new UsageException("Option --unfenced requires --once.");
             }
             return Directive.Once.NO;
         }
@@ -217,9 +244,10 @@ public final class NetworkCommands implements CommandGroup {
     }
 
     private static int hours(Arguments arguments) {
-        int hours = arguments.number("--hours", (int) FOREVER.toHours());
+        int hours = arguments.number("--ttl", (int) FOREVER.toHours());
         if (hours < 1) {
-            throw new UsageException("A directive holds for one hour or more; `network undirect` takes one back.");
+            throw new UsageException(
+                    "Invalid --hours 0: expected one hour or more. `network undirect` removes a directive.");
         }
         return hours;
     }
@@ -229,7 +257,7 @@ public final class NetworkCommands implements CommandGroup {
         Statements said = NetworkIdentity.needed(statements);
         return said.waits("directive", component)
                 ? said.told("directive", component)
-                : "Nothing is directed about %s any more.".formatted(component);
+                : "The directive for %s is removed.".formatted(component);
     }
 
     private static Optional<Rollout> rollout(Arguments arguments) {
@@ -238,10 +266,10 @@ public final class NetworkCommands implements CommandGroup {
                 ? Optional.empty()
                 : Optional.of(new Rollout(
                         from,
-                        arguments.number("--canaries", 1),
-                        arguments.number("--wave", 25),
-                        arguments.number("--window", 300),
-                        arguments.number("--failures", 0),
+                        arguments.number("--canaries"),
+                        arguments.number("--wave"),
+                        arguments.number("--window"),
+                        arguments.number("--failures"),
                         false,
                         List.of()));
     }
@@ -249,8 +277,8 @@ public final class NetworkCommands implements CommandGroup {
     private static Rollout rollout(Directive directive) {
         return directive
                 .rollout()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("The directive for %s is no roll-out: it was given without --from."
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The directive for %s has no rollout: it was created without --from."
                                 .formatted(directive.key())));
     }
 
@@ -261,7 +289,7 @@ public final class NetworkCommands implements CommandGroup {
                 .change(
                         component,
                         now -> change.apply(now.orElseThrow(() -> new IllegalArgumentException(
-                                "Nothing is directed about %s; `network directives` shows what is."
+                                "There is no directive for %s; `network directives` lists them."
                                         .formatted(component)))),
                         true));
     }
@@ -270,10 +298,10 @@ public final class NetworkCommands implements CommandGroup {
     private Object told(Directive given) {
         Statements said = NetworkIdentity.needed(statements);
         return said.waits("directive", given.key())
-                ? "%s on %s, number %d. %s"
-                        .formatted(what(given), on(given), given.sequence(), said.told("directive", given.key()))
-                : "Directed: %s on %s, number %d.%s"
-                        .formatted(what(given), on(given), given.sequence(), excluded(given));
+                ? "%s on %s (revision %d). %s"
+                        .formatted(what(given), nodes(given), given.sequence(), said.told("directive", given.key()))
+                : "%s is scheduled on %s (revision %d).%s"
+                        .formatted(what(given), nodes(given), given.sequence(), excluded(given));
     }
 
     /// "All" does not include members with less than standard access.
@@ -291,18 +319,21 @@ public final class NetworkCommands implements CommandGroup {
         return given.versions().isEmpty() ? given.key() : given.key() + "@" + given.versions();
     }
 
-    private static int count(String text) {
-        return switch (text) {
+    private static int count(Arguments arguments) {
+        return switch (arguments.option("--on", arguments.has("--once") ? "1" : "all")) {
             case "all" -> Directive.ALL;
             case "none" -> 0;
             case "demand" -> Directive.ON_DEMAND;
-            default -> {
-                try {
-                    yield Integer.parseUnsignedInt(text);
-                } catch (NumberFormatException e) {
-                    throw new UsageException("--on takes all, none, demand or a number, not " + text, e);
-                }
-            }
+            default -> arguments.number("--on", 1);
+        };
+    }
+
+    private static String nodes(Directive directive) {
+        return switch (directive.count()) {
+            case Directive.ON_DEMAND -> "demand";
+            case 0 -> "no node";
+            case 1 -> "1 node";
+            default -> on(directive) + " nodes";
         };
     }
 

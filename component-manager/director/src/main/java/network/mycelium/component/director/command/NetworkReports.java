@@ -1,6 +1,5 @@
 package network.mycelium.component.director.command;
 
-import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +17,6 @@ import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -30,10 +28,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:` what the network that this node belongs to should run, and what it does.
+/// The `network` commands that show the desired and the actual state.
 @Component
 public final class NetworkReports implements CommandGroup {
-    /// What nodes report of roll-outs, beside what they run; see the director.
+    /// What nodes report of rollouts, beside what they run; see the director.
     private static final List<String> ABOUT_ROLLOUTS = List.of("REJECTED", "HALTED");
 
     /// The status line that has a column of its own. Nodes of format 2 do not report it.
@@ -53,33 +51,23 @@ public final class NetworkReports implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of("status", "", "What should run where, and what does", 0, 0),
-                                Command.of("nodes", "", "What each member runs", 0, 0),
-                                Command.of("directives", "", "What was directed", 0, 0)))
-                .allow(Access.READ_ONLY, "directives", "status", "nodes")
-                .answers("[component, wanted, node, runs, difference]", "status")
-                .answers(
-                        "[node, peer, alive:flag, roles:texts, maintenance:time?, components:texts, "
-                                + "status:texts, not understood:texts, build]",
-                        "nodes")
-                .answers(
-                        "[component, versions, on, once, settings:texts, roles:texts, labels:texts, "
-                                + "resources:record?, priority:integer?, number:integer?, signed:time?, expires:time?, "
-                                + "signers:texts, not followed]",
-                        "directives");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) {
-        return switch (command) {
-            case "status" -> status();
-            case "nodes" -> nodes();
-            case "directives" -> directives();
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+        Command status = Command.named("status", "Compare the desired state with what each node runs")
+                .access(Access.READ_ONLY)
+                .answers("[component, wanted, node, runs, difference]")
+                .runs(a -> status());
+        Command nodes = Command.named("nodes", "List the nodes with their builds, roles and components")
+                .topic("Members")
+                .access(Access.READ_ONLY)
+                .answers("[node, peer, alive:flag, roles:texts, maintenance:time?, components:texts, "
+                        + "status:texts, not understood:texts, build]")
+                .runs(a -> nodes());
+        Command directives = Command.named("directives", "List the directives in effect")
+                .access(Access.READ_ONLY)
+                .answers("[component, versions, on, once, settings:texts, roles:texts, labels:texts, "
+                        + "resources:record?, priority:integer?, number:integer?, signed:time?, expires:time?, "
+                        + "signers:texts, not followed]")
+                .runs(a -> directives());
+        return CommandList.of("network", status, nodes, directives).topic(NetworkCommands.DIRECTIVES);
     }
 
     private Object directives() {
@@ -161,7 +149,7 @@ public final class NetworkReports implements CommandGroup {
         return least.equals(Directive.Resources.NONE)
                 ? Optional.empty()
                 : Optional.of(new Shown(
-                        "%d MiB, %d processors".formatted(least.memoryMiB(), least.processors()),
+                        "%d MiB, %d CPUs".formatted(least.memoryMiB(), least.processors()),
                         Map.of("memory MiB", least.memoryMiB(), "processors", least.processors())));
     }
 
@@ -299,6 +287,6 @@ public final class NetworkReports implements CommandGroup {
         if (runs.get().state().equals(NodeState.STARTING) || wanted && runsOtherVersion(directive, runs.get())) {
             return "on its way";
         }
-        return wanted ? "" : "kept until it runs where it should, or held by somebody else there";
+        return wanted ? "" : "kept until its replacement runs, or needed by another lease on that node";
     }
 }

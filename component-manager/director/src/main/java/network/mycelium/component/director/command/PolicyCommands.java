@@ -1,6 +1,7 @@
 package network.mycelium.component.director.command;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.KEY_VALUE;
+
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +17,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
@@ -26,18 +28,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:` how components are set for the safety of the network, whatever directives say of them.
+/// The `network` commands for policies: settings that override directives.
 @Component(service = CommandGroup.class, reference = @Reference(name = "identity", service = NetworkIdentity.class))
 public final class PolicyCommands implements CommandGroup {
-    /// Its options are the fields of a policy in a file, too.
-    public static final Command POLICY = Command.of(
-                    "policy",
-                    "COMPONENT [--set [PID/]KEY=VALUE ...] [--rollback [PID/]KEY=VALUE ...] [--reason TEXT]",
-                    "Set a component for the network's safety, with what holds after a rollback; without --set: take the policy back",
-                    1,
-                    1)
-            .valued("--set", "--rollback", "--reason");
-
     private final DirectedComponents components;
 
     // Only while the node is in a network.
@@ -51,38 +44,42 @@ public final class PolicyCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
+        Command rollback = Command.named(
+                        "rollback-policy", "Replace the settings of a policy with its rollback settings")
+                .argument("COMPONENT", "The component of the policy")
+                .argument("REASON", "The reason, which is signed with the decision")
+                .usesKey()
+                .example("ipfs 'disks are filling up'")
+                .runs(a -> rollBack(NetworkIdentity.needed(statements), a.text("COMPONENT"), a.text("REASON")));
+        Command policies = Command.named(
+                        "policies", "List the active and proposed policies with their rollback settings")
+                .access(Access.READ_ONLY)
+                .answers(
+                        "[component, state, made:time, settings:texts, after a rollback:texts, rolled back:text?, reason]")
+                .runs(a -> policies(NetworkIdentity.needed(statements)));
         return CommandList.of(
                         "network",
-                        List.of(
-                                POLICY,
-                                Command.of(
-                                        "rollback-policy",
-                                        "COMPONENT REASON",
-                                        "Have the rollback plan of a policy hold in its place",
-                                        2,
-                                        2),
-                                Command.of(
-                                        "policies",
-                                        "",
-                                        "Policies that hold or are proposed, each with its way back",
-                                        0,
-                                        0)))
-                .allow(Access.READ_ONLY, "policies")
-                .answers(
-                        "[component, state, made:time, settings:texts, after a rollback:texts, rolled back:text?, reason]",
-                        "policies")
-                .usesKey("policy", "rollback-policy");
+                        policySyntax().runs(a -> decide(NetworkIdentity.needed(statements), a)),
+                        rollback,
+                        policies)
+                .topic("Policies");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Statements said = NetworkIdentity.needed(statements);
-        return switch (command) {
-            case "policy" -> decide(said, a);
-            case "rollback-policy" -> rollBack(said, a.word(0), a.word(1));
-            case "policies" -> policies(said);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    /// The declaration of `network policy`. Its options are also the fields of a policy in an apply file.
+    public static CommandBuilder policySyntax() {
+        return Command.named("policy", "Set or remove a policy: settings that override a component's directive")
+                .argument("COMPONENT", "The component to configure")
+                .option(
+                        "--set [PID/]KEY=VALUE...",
+                        KEY_VALUE,
+                        "A setting to enforce. Without any, the policy is removed")
+                .option(
+                        "--rollback [PID/]KEY=VALUE...",
+                        KEY_VALUE,
+                        "A setting that applies after `network rollback-policy`")
+                .option("--reason TEXT", "The reason, which is signed with the policy")
+                .usesKey()
+                .example("ipfs --set quota=20G --rollback quota=10G --reason 'more photos'");
     }
 
     @Override
@@ -105,23 +102,24 @@ public final class PolicyCommands implements CommandGroup {
 
     private Object decide(Statements said, Arguments a) throws Exception {
         Policy policy = policy(
-                a, components, find(said, a.word(0)).map(held -> held.policy().made()));
+                a,
+                components,
+                find(said, a.text("COMPONENT")).map(held -> held.policy().made()));
         Signing.publish(said, Policy.KIND, policy.component(), policy::body, Signing.FOREVER);
         return said.told(Policy.KIND, policy.component());
     }
 
-    /// What the words after `network policy` say.
+    /// The policy that the arguments of `network policy` describe.
     ///
     /// @param before when the policy that holds was made
-    /// @throws IllegalArgumentException if they make no sense
+    /// @throws IllegalArgumentException if they are invalid
     public static Policy policy(Arguments a, DirectedComponents components, Optional<Long> before)
             throws ComponentException {
-        String component = a.word(0);
+        String component = a.text("COMPONENT");
         Map<String, String> settings = qualified(components, component, a.all("--set"));
         Map<String, String> rollback = qualified(components, component, a.all("--rollback"));
         if (settings.isEmpty() && !rollback.isEmpty()) {
-            throw new UsageException(
-                    "--rollback says what holds after --set is rolled back. Add --set KEY=VALUE; without both the policy is taken back.");
+            throw new UsageException("Option --rollback requires --set. Omit both to remove the policy.");
         }
         return new Policy(
                 component,
@@ -140,7 +138,7 @@ public final class PolicyCommands implements CommandGroup {
     private static Object rollBack(Statements said, String component, String reason) throws Exception {
         Policy policy = find(said, component)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no policy for %s; `network policies` shows what there is.".formatted(component)))
+                        "There is no policy for %s; `network policies` lists them.".formatted(component)))
                 .policy();
         var rollback = new Policy.Rollback(policy.made(), reason);
         Signing.publish(said, Policy.Rollback.KIND, component, rollback::body, Signing.FOREVER);

@@ -34,7 +34,7 @@ record Rebuild(NetworkIdentity identity, Charters charters, PeerId self, List<Me
     List<Step> steps(boolean isAlone) {
         List<Step> steps = new ArrayList<>();
         if (isAlone) {
-            steps.add(new Step("let this node speak, though there is nobody to compare with", () -> {
+            steps.add(new Step("allow this node to sign without a sync", () -> {
                 identity.alone();
                 return "done";
             }));
@@ -44,18 +44,18 @@ record Rebuild(NetworkIdentity identity, Charters charters, PeerId self, List<Me
         List<Operator> operators = charter.operators();
         if (operators.stream().noneMatch(operator -> operator.peer().equals(self))) {
             String name = identity.member(self).map(Member::name).orElse("recovered");
-            steps.add(amend("make this node an operator, by recovery codes", new Change.Add(name, self, true)));
+            steps.add(amend("make this node an operator with recovery codes", new Change.Add(name, self, true)));
         }
         decide(charter, gone).forEach(steps::add);
         operators.stream()
                 .filter(operator -> gone.contains(operator.peer()))
                 .forEach(operator -> steps.add(amend(
-                        "%s is no operator any more; what it said stands".formatted(operator.name()),
+                        "remove operator %s and keep its statements".formatted(operator.name()),
                         new Change.Remove(operator.peer(), Keep.ALL, false))));
         lost.stream()
                 .filter(member ->
                         operators.stream().noneMatch(operator -> member.keys().anyMatch(operator.peer()::equals)))
-                .forEach(member -> steps.add(new Step("%s is no member any more".formatted(member.name()), () -> {
+                .forEach(member -> steps.add(new Step("revoke member %s".formatted(member.name()), () -> {
                     identity.revoke(member.peer());
                     return "done";
                 })));
@@ -76,7 +76,7 @@ record Rebuild(NetworkIdentity identity, Charters charters, PeerId self, List<Me
         return kinds.isEmpty() || canDecide
                 ? List.of()
                 : List.of(amend(
-                        "operators decide again about %s: of %d validators %d are left".formatted(kinds, all, left),
+                        "return %s to the operators: of %d validators, %d are left".formatted(kinds, all, left),
                         new Change.Decide(kinds, 1, null)));
     }
 
@@ -85,13 +85,13 @@ record Rebuild(NetworkIdentity identity, Charters charters, PeerId self, List<Me
             Charters.Proposal proposal = charters.propose(change, codes);
             if (proposal.missing() > 0) {
                 throw new IllegalStateException(
-                        "The charter lacks %d signatures for this: %s. Give recovery codes by --code FILE, or sign %s on other operators' nodes (`network charter sign`); then give this command again."
+                        "The charter needs more signatures (%d) to %s. Pass recovery codes with --code FILE, or run `network charter sign %s` on other operators' nodes. Then run this command again."
                                 .formatted(
                                         proposal.missing(),
                                         what,
                                         proposal.charter().hash().substring(0, 12)));
             }
-            return "charter %d holds".formatted(proposal.charter().version());
+            return "charter %d is in effect".formatted(proposal.charter().version());
         });
     }
 }

@@ -1,5 +1,7 @@
 package network.mycelium.component.director.command;
 
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -27,15 +29,15 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:rebuild` has a network go on with the members that are left, be it one. Without the names of those who are
-/// lost it shows what it would do: who names them has read that.
+/// `network rebuild` recovers a network with the members that are left, even one. The operator confirms the plan by
+/// naming the lost members.
 @Component(service = CommandGroup.class)
 public final class RebuildCommand implements CommandGroup {
     private static final int LONGEST = 64 << 10;
     private static final String SPORES = "spores";
     private static final List<String> FORCE = List.of("spore", "force", "--yes");
     /// The component may have to be fetched, and learns a few seconds later than others that members are gone.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration AGAIN = Duration.ofMillis(500);
 
@@ -64,57 +66,55 @@ public final class RebuildCommand implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(Command.of(
-                                        "rebuild",
-                                        "[--lost NAME,...] [--code FILE|-]",
-                                        "Go on without members that are lost for good; without --lost: show what that takes",
-                                        0,
-                                        0)
-                                .valued("--lost", "--code")))
-                .usesKey("rebuild")
-                .localOnly("rebuild");
+        Command rebuild = Command.named("rebuild", "Recover the network after members are permanently lost")
+                .details("Without --lost, it lists the unreachable members and the steps, and changes nothing.")
+                .option("--lost MEMBER,...", "The members to remove")
+                .option("--code FILE", PATH, "File with one recovery code on each line, or - for standard input")
+                .usesKey()
+                .localOnly()
+                .example("--lost birch,elm --code codes.txt")
+                .runs(this::recover);
+        return CommandList.of("network", rebuild).topic("Maintenance");
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         Director here = director;
         return kind.equals("--lost") && here != null
-                ? silent(here).stream().map(NodeReport::name).toList()
+                ? unreachable(here).stream().map(NodeReport::name).toList()
                 : List.of();
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
+    private Object recover(Arguments a, PrintStream out) throws Exception {
         Director here = NetworkIdentity.needed(director);
-        List<String> silent = silent(here).stream().map(NodeReport::peer).toList();
-        boolean isAlone = silent.size() == here.nodes().size() - 1;
+        List<String> unreachable =
+                unreachable(here).stream().map(NodeReport::peer).toList();
+        boolean isAlone = unreachable.size() == here.nodes().size() - 1;
         if (a.has("--lost")) {
             List<Member> lost = new ArrayList<>();
             for (String name : a.list("--lost", "")) {
-                lost.add(lost(name, silent));
+                lost.add(lost(name, unreachable));
             }
             return rebuild(lost, isAlone, codes(a));
         }
-        List<Member> lost = silent.stream().map(identity::named).toList();
+        List<Member> lost = unreachable.stream().map(identity::named).toList();
         if (lost.isEmpty()) {
-            return "All members are heard: there is nothing to rebuild.";
+            return "All members are reachable; there is nothing to rebuild.";
         }
         return plan(lost, isAlone, a, out);
     }
 
-    private List<NodeReport> silent(Director here) {
+    private List<NodeReport> unreachable(Director here) {
         return here.nodes().stream()
                 .filter(node -> !node.alive() && !node.peer().equals(host.id().toString()))
                 .toList();
     }
 
-    private Member lost(String name, List<String> silent) {
+    private Member lost(String name, List<String> unreachable) {
         Member member = identity.named(name);
-        if (!silent.contains(member.peer().toString())) {
+        if (!unreachable.contains(member.peer().toString())) {
             throw new IllegalArgumentException(
-                    "%s is heard, so it is not lost. `network revoke` takes a membership back.".formatted(name));
+                    "%s is reachable, so it is not lost. Use `network revoke` to remove it.".formatted(name));
         }
         return member;
     }
@@ -136,11 +136,11 @@ public final class RebuildCommand implements CommandGroup {
                 .steps(isAlone)
                 .forEach(step -> table.row(step.what()));
         if (hasSpore()) {
-            table.row("begin the primary spore anew with what is left of it");
+            table.row("restart the primary spore from its remaining members");
         }
         if (!a.has("--json")) {
             out.printf(
-                    "Silent: %s. If they are lost for good, `network rebuild --lost %s` does this:%n",
+                    "Unreachable: %s. If they are permanently lost, `network rebuild --lost %s` runs these steps:%n",
                     names(lost, ", "), names(lost, ","));
         }
         return table;
@@ -157,7 +157,7 @@ public final class RebuildCommand implements CommandGroup {
             table.row(step.what(), step.work().run());
         }
         if (hasSpore()) {
-            table.row("begin the primary spore anew with what is left of it", force());
+            table.row("restart the primary spore from its remaining members", force());
         }
         return table;
     }
@@ -178,8 +178,8 @@ public final class RebuildCommand implements CommandGroup {
     private String force() throws InterruptedException {
         CommandRunner runner = commands.getService();
         var caller = new CommandRunner.Caller("network rebuild", "", Access.FULL, true);
-        var limits = new CommandRunner.Limits(PATIENCE, LONGEST);
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        var limits = new CommandRunner.Limits(TIMEOUT, LONGEST);
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         List<String> words = new ArrayList<>(FORCE);
         while (true) {
             CommandRunner.Answer answer = runner.run(words, caller, limits);

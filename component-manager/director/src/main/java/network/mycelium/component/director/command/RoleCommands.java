@@ -1,6 +1,11 @@
 package network.mycelium.component.director.command;
 
-import java.io.PrintStream;
+import static java.time.temporal.ChronoUnit.MINUTES;
+import static network.mycelium.node.command.ValueType.ACCESS;
+import static network.mycelium.node.command.ValueType.SIZE_MIB;
+import static network.mycelium.node.command.ValueType.duration;
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import network.mycelium.component.Director;
 import network.mycelium.component.Lease;
 import network.mycelium.component.Roles;
@@ -22,6 +26,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
@@ -33,22 +38,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:` what members are to the network, and what tasks take.
+/// The `network` commands for roles and tasks.
 @Component(service = CommandGroup.class)
 public final class RoleCommands implements CommandGroup {
-    /// Its options are the fields of a role in a file, too.
-    public static final Command ROLE = Command.of(
-                    "role",
-                    "NAME [COMPONENT...] [--auto [--uptime MINUTES] [--memory MIB] [--processors N] [--access LEVEL]]",
-                    "Say what a role takes, and who takes it by itself",
-                    1,
-                    64)
-            .with(List.of("--auto"), List.of("--uptime", "--memory", "--processors", "--access"));
-
-    /// The same for a task.
-    public static final Command TASK = Command.of(
-            "task", "NAME [COMPONENT...]", "Say which components a kind of task takes; none: forget it", 1, 64);
-
     private final NetworkIdentity identity;
     /// Tasks begun from the shell of this node, by name.
     private final Map<String, Lease> begun = new ConcurrentHashMap<>();
@@ -75,35 +67,67 @@ public final class RoleCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "network",
-                        List.of(
-                                ROLE,
-                                Command.of("roles", "", "Roles that were defined", 0, 0),
-                                Command.of("promote", "NODE ROLE", "Give a member a role", 2, 2),
-                                Command.of("demote", "NODE ROLE", "Take a role from a member", 2, 2),
-                                TASK,
-                                Command.of("tasks", "", "What tasks take", 0, 0),
-                                Command.of("begin", "TASK", "Load what a task takes on this node, and keep it", 1, 1),
-                                Command.of("end", "TASK", "Give up what a task took", 1, 1)))
-                .allow(Access.READ_ONLY, "roles", "tasks")
-                .allow(Access.STANDARD, "begin", "end")
-                .usesKey("role", "promote", "demote", "task")
-                .answers("[role, components:texts, taken by itself:record?, members:texts, not taken:texts]", "roles")
-                .answers("[task, components:texts, begun here:flag]", "tasks");
+                        roleSyntax().runs(this::define),
+                        Command.named("roles", "List the roles with their components and members")
+                                .access(Access.READ_ONLY)
+                                .answers(
+                                        "[role, components:texts, taken by itself:record?, members:texts, not taken:texts]")
+                                .runs(a -> roles()),
+                        aboutRole("promote", "Assign a role to a member").runs(a -> decide(a, Decision.PROMOTE)),
+                        aboutRole("demote", "Remove a role from a member").runs(a -> decide(a, Decision.DEMOTE)),
+                        taskSyntax().runs(this::defineTask),
+                        Command.named("tasks", "List the tasks with their components")
+                                .access(Access.READ_ONLY)
+                                .answers("[task, components:texts, begun here:flag]")
+                                .runs(a -> tasks()),
+                        aboutTask("begin", "Load the components of a task on this node")
+                                .alias("start-task")
+                                .runs(a -> begin(a.text("TASK"))),
+                        aboutTask("end", "Release the components of a task on this node")
+                                .alias("stop-task")
+                                .runs(a -> end(a.text("TASK"))))
+                .topic("Roles and tasks");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "role" -> define(a);
-            case "roles" -> roles();
-            case "promote" -> decide(a, Decision.PROMOTE);
-            case "demote" -> decide(a, Decision.DEMOTE);
-            case "task" -> defineTask(a);
-            case "tasks" -> tasks();
-            case "begin" -> begin(a.word(0));
-            case "end" -> end(a.word(0));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    /// The declaration of `network role`. Its options are also the fields of a role in an apply file.
+    public static CommandBuilder roleSyntax() {
+        return Command.named("role", "Define a role: its components, and which members take it automatically")
+                .argument("NAME", "Name of the role")
+                .argument("[COMPONENT...]", "A component that members with the role run")
+                .option("--auto", "Members that meet the conditions below take the role automatically")
+                .option(
+                        "--uptime DURATION",
+                        duration(MINUTES).orElse(0),
+                        "With --auto, the minimum uptime in whole minutes")
+                .option("--memory SIZE", SIZE_MIB.orElse(0), "With --auto, the minimum memory")
+                .option("--cpus|--processors N", integer(0).orElse(0), "With --auto, the minimum number of CPUs")
+                .option("--access LEVEL", ACCESS.orElse("standard"), "With --auto, the minimum access level")
+                .usesKey()
+                .example("storage ipfs --auto --uptime 1h --memory 4G");
+    }
+
+    /// As [#roleSyntax], for `network task`.
+    public static CommandBuilder taskSyntax() {
+        return Command.named("task", "Define or remove a task: a set of components that a node loads together")
+                .argument("NAME", "Name of the task")
+                .argument("[COMPONENT...]", "A component of the task. Without any, the task is removed")
+                .usesKey()
+                .example("forecast weather greeter");
+    }
+
+    private static CommandBuilder aboutRole(String name, String summary) {
+        return Command.named(name, summary)
+                .argument("NODE", "Name or peer ID of the member")
+                .argument("ROLE", "Name of the role")
+                .usesKey()
+                .example("birch storage");
+    }
+
+    private static CommandBuilder aboutTask(String name, String summary) {
+        return Command.named(name, summary)
+                .argument("TASK", "Name of the task")
+                .access(Access.STANDARD)
+                .example("forecast");
     }
 
     @Override
@@ -119,7 +143,6 @@ public final class RoleCommands implements CommandGroup {
             case "ROLE" ->
                 all == null ? List.of() : all.roles().stream().map(Role::name).toList();
             case "TASK" -> known == null ? List.of() : known.rules().keySet();
-            case "--access" -> Stream.of(Access.values()).map(Access::text).toList();
             default -> List.of();
         };
     }
@@ -135,19 +158,18 @@ public final class RoleCommands implements CommandGroup {
         return NetworkIdentity.needed(statements).told("role", role.name());
     }
 
-    /// What the words after `network role` say.
+    /// The role that the arguments of `network role` describe.
     ///
-    /// @throws IllegalArgumentException if they make no sense
+    /// @throws IllegalArgumentException if they are invalid
     public static Role role(Arguments arguments) {
         Optional<Rule> rule = arguments.has("--auto")
                 ? Optional.of(new Rule(
-                        Duration.ofMinutes(arguments.number("--uptime", 0)),
-                        arguments.number("--memory", 0),
-                        arguments.number("--processors", 0),
-                        Access.parse(arguments.option("--access", "standard"))))
+                        Duration.ofMinutes(arguments.number("--uptime")),
+                        arguments.number("--memory"),
+                        arguments.number("--cpus"),
+                        arguments.get("--access", Access.class)))
                 : Optional.empty();
-        List<String> words = arguments.words();
-        return new Role(words.getFirst(), List.copyOf(words.subList(1, words.size())), rule);
+        return new Role(arguments.text("NAME"), arguments.all("COMPONENT"), rule);
     }
 
     private Object roles() {
@@ -184,21 +206,18 @@ public final class RoleCommands implements CommandGroup {
         data.put("processors", rule.processors());
         data.put("access", rule.access().text());
         return new Shown(
-                "up %d min, %d MiB, %d processors, %s access"
-                        .formatted(data.values().toArray()),
-                data);
+                "up %d min, %d MiB, %d CPUs, %s access".formatted(data.values().toArray()), data);
     }
 
     private Object decide(Arguments arguments, Decision decision) throws Exception {
-        String peer = identity.named(arguments.word(0)).peer().toString();
-        NetworkIdentity.needed(roles).decide(peer, arguments.word(1), decision);
+        String peer = identity.named(arguments.text("NODE")).peer().toString();
+        NetworkIdentity.needed(roles).decide(peer, arguments.text("ROLE"), decision);
         return NetworkIdentity.needed(statements).told("member-roles", peer);
     }
 
     private Object defineTask(Arguments arguments) throws Exception {
-        List<String> words = arguments.words();
-        NetworkIdentity.needed(tasks).define(words.getFirst(), List.copyOf(words.subList(1, words.size())));
-        return NetworkIdentity.needed(statements).told("task", words.getFirst());
+        NetworkIdentity.needed(tasks).define(arguments.text("NAME"), arguments.all("COMPONENT"));
+        return NetworkIdentity.needed(statements).told("task", arguments.text("NAME"));
     }
 
     private Object tasks() {
@@ -211,21 +230,21 @@ public final class RoleCommands implements CommandGroup {
 
     private Object begin(String task) throws Exception {
         if (begun.containsKey(task)) {
-            throw new IllegalArgumentException("The task %s was begun here already.".formatted(task));
+            throw new IllegalArgumentException("Task %s is already started on this node.".formatted(task));
         }
         Lease lease = NetworkIdentity.needed(tasks).begin(task, "operator");
         if (begun.putIfAbsent(task, lease) != null) {
             lease.close();
         }
-        return "What %s takes runs here.".formatted(task);
+        return "Task %s is started on this node.".formatted(task);
     }
 
     private Object end(String task) {
         Lease lease = begun.remove(task);
         if (lease == null) {
-            throw new IllegalArgumentException("The task %s was not begun here.".formatted(task));
+            throw new IllegalArgumentException("Task %s is not started on this node.".formatted(task));
         }
         lease.close();
-        return "What %s took is given up.".formatted(task);
+        return "Task %s is stopped on this node.".formatted(task);
     }
 }

@@ -1,6 +1,5 @@
 package network.mycelium.component.director.command;
 
-import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +15,6 @@ import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -27,7 +25,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:waves` how far versions have come that change wave by wave: each member in the order in which they change.
+/// `network waves`: the nodes of each rollout, in the order in which they change.
 @Component
 public final class WaveReport implements CommandGroup {
     private final NetworkIdentity identity;
@@ -43,20 +41,15 @@ public final class WaveReport implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(Command.of(
-                                "waves",
-                                "",
-                                "How far versions have come that change wave by wave, member by member",
-                                0,
-                                0)))
-                .allow(Access.READ_ONLY, "waves")
-                .answers("[component, from, to, paused:flag, wave:integer, node, state, detail]", "waves");
+        Command waves = Command.named("waves", "Show the progress of each rollout, node by node")
+                .alias("rollouts")
+                .access(Access.READ_ONLY)
+                .answers("[component, from, to, paused:flag, wave:integer, node, state, detail]")
+                .runs(a -> waves());
+        return CommandList.of("network", waves).topic(NetworkCommands.ROLLOUTS);
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) {
+    Table waves() {
         Table table = Table.of("component", "from", "to", "paused", "wave", "node", "state", "detail");
         Director all = NetworkIdentity.needed(director);
         Map<String, NodeReport> nodes = byAnyKey(all.nodes());
@@ -68,7 +61,7 @@ public final class WaveReport implements CommandGroup {
         return table;
     }
 
-    /// Members by all peer ids that they have had: a roll-out names them by those of its beginning.
+    /// Members by all peer ids that they have had: a rollout names them by those of its beginning.
     private Map<String, NodeReport> byAnyKey(List<NodeReport> nodes) {
         Map<String, NodeReport> all = new HashMap<>();
         nodes.forEach(node -> all.put(node.peer(), node));

@@ -1,5 +1,7 @@
 package network.mycelium.component.director.file;
 
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import network.mycelium.component.DesiredKind;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.RefusedException;
+import network.mycelium.component.director.command.NetworkCommands;
 import network.mycelium.component.director.statement.DirectiveCodec;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
@@ -33,8 +36,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:` what the network should run, as one file: written from what there is, and applied after its plan was
-/// shown.
+/// `network apply` and `network export`: the desired state as one file.
 @Component(service = CommandGroup.class)
 public final class ApplyCommands implements CommandGroup {
     private static final String INPUT = "-";
@@ -61,35 +63,25 @@ public final class ApplyCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of(
-                                                "apply",
-                                                "FILE|--file FILE [--plan] [--prune] [--force] [--yes]",
-                                                "Have the network run what a file says, after showing what that changes",
-                                                0,
-                                                1)
-                                        .with(List.of("--plan", "--prune", "--force", "--yes"), List.of("--file")),
-                                Command.of(
-                                        "export",
-                                        "",
-                                        "What the network should run, as a file for `network apply`",
-                                        0,
-                                        0)))
-                .allow(Access.READ_ONLY, "export")
-                .usesKey("apply")
-                .answers("[kind, name, step, differences:texts, outcome]", "apply")
-                .answers("{name, ...}", "export");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "apply" -> apply(a, out);
-            case "export" -> export();
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+        Command apply = Command.named("apply", "Apply the desired state from a file, after showing the changes")
+                .details(
+                        "The file is YAML, or JSON that may have comments. `network export` prints the current state in this format.")
+                .argument("[FILE]", PATH, "The file to apply, or - for standard input")
+                .option("--file FILE", PATH, "The file to apply, in place of the argument")
+                .option("--plan|--dry-run", "Show the changes and apply nothing")
+                .option("--prune", "Remove what this file created earlier and no longer contains")
+                .option("--force", "Apply parts even if they cannot run now")
+                .option("--yes", "Apply without asking for confirmation")
+                .usesKey()
+                .answers("[kind, name, step, differences:texts, outcome]")
+                .example("home.yaml --plan")
+                .example("home.yaml --prune --yes")
+                .runs(this::apply);
+        Command export = Command.named("export", "Print the desired state as a file for `network apply`")
+                .access(Access.READ_ONLY)
+                .answers("{name, ...}")
+                .runs(a -> export());
+        return CommandList.of("network", apply, export).topic(NetworkCommands.DIRECTIVES);
     }
 
     /// In the order in which their parts are done: what protects and selects before what runs.
@@ -135,10 +127,10 @@ public final class ApplyCommands implements CommandGroup {
         if (!plan.isDone() && !a.has("--yes")) {
             out.println(plan.text(true));
             isShown = true;
-            out.print("Do that? [y/N] ");
+            out.print("Apply these changes? [y/N] ");
             out.flush();
             if (!a.firstLineOf(INPUT).toLowerCase(Locale.ROOT).matches("y|yes")) {
-                return "Nothing was changed. --yes does it without asking.";
+                return "Nothing was changed. Use --yes to apply without confirmation.";
             }
         }
         RefusedException forgotten = null;
@@ -160,19 +152,22 @@ public final class ApplyCommands implements CommandGroup {
         throw new CommandException(
                 1,
                 forgotten == null
-                        ? "%d of these failed. Apply the file again to go on.".formatted(plan.failed())
-                        : "The network does not keep what came by this file, so --prune will not know of it: "
+                        ? "%d of these failed. Apply the file again to retry.".formatted(plan.failed())
+                        : "The list of parts that this file created was not stored, so --prune will miss them: "
                                 + forgotten.getMessage());
     }
 
     private static StateFile file(Arguments a) throws IOException {
         String file = a.option("--file", a.word(0, ""));
-        if (file.isEmpty() || a.has("--file") && !a.words().isEmpty()) {
-            throw new UsageException("Say which file, and only one.");
+        if (file.isEmpty()) {
+            throw new UsageException("Missing argument FILE.");
+        }
+        if (a.has("--file") && a.has("FILE")) {
+            throw new UsageException("FILE and --file are mutually exclusive.");
         }
         boolean isAsked = !a.has("--plan") && !a.has("--yes");
         if (isAsked && (a.has("--json") || file.equals(INPUT))) {
-            throw new UsageException("Nobody can be asked here: add --plan to look, or --yes to do it.");
+            throw new UsageException("Cannot ask for confirmation with --json or standard input. Add --plan or --yes.");
         }
         return StateFile.parse(
                 file.equals(INPUT)

@@ -97,7 +97,7 @@ record DirectiveParts(Director director, DirectedComponents components, Set<Stri
             String part, Map<String, Object> fields, Set<String> without, Optional<Directive> now) {
         Map<String, Object> said = new LinkedHashMap<>(fields);
         said.keySet().removeAll(without);
-        return NetworkCommands.directive(PartWords.of(NetworkCommands.DIRECT, part, said), key -> now);
+        return NetworkCommands.directive(PartWords.of(NetworkCommands.directSyntax(), part, said), key -> now);
     }
 
     /// With the pids of its settings: as they are directed now, else as the component's bundles say.

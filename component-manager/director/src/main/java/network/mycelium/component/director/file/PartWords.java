@@ -1,13 +1,16 @@
 package network.mycelium.component.director.file;
 
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 
 /// The fields of a part as the words of the command that says the same by hand: its options without their dashes. So
 /// what a command takes a file takes, and both are checked alike.
@@ -29,8 +32,9 @@ final class PartWords {
     }
 
     /// @throws IllegalArgumentException if the command takes no such thing
-    static Arguments of(Command command, String part, Map<String, Object> fields) {
-        var said = new PartWords(command);
+    static Arguments of(CommandBuilder syntax, String part, Map<String, Object> fields) {
+        // Only its parser is used.
+        var said = new PartWords(syntax.runs(arguments -> null));
         fields.forEach((field, value) -> {
             if (!StateFile.isOwn(field)) {
                 said.add(field, value);
@@ -40,13 +44,7 @@ final class PartWords {
         all.add("--");
         all.add(part + said.versions);
         all.addAll(said.words);
-        return Arguments.parse(
-                all.toArray(),
-                command.least(),
-                command.most(),
-                command.flags(),
-                command.valued(),
-                InputStream.nullInputStream());
+        return Arguments.parse(said.command, all, InputStream.nullInputStream(), Path.of(""));
     }
 
     /// The fields that a part may have.
@@ -67,7 +65,7 @@ final class PartWords {
     private void add(String field, Object value) {
         if (!known().contains(field)) {
             throw new IllegalArgumentException(
-                    "%s: there is no such field; there are: %s".formatted(field, String.join(", ", known())));
+                    "%s: unknown field; expected one of %s".formatted(field, String.join(", ", known())));
         }
         String option = "--" + field;
         if (field.equals(VERSIONS)) {
@@ -75,10 +73,12 @@ final class PartWords {
         } else if (field.equals(COMPONENTS)) {
             words.addAll(texts(field, value));
         } else if (command.flags().contains(option)) {
-            if (!(value instanceof Boolean isSet)) {
-                throw new IllegalArgumentException(field + ": this is true or false");
+            // YAML also spells them True and TRUE.
+            String flag = String.valueOf(value).toLowerCase(Locale.ROOT);
+            if (!flag.matches("true|false")) {
+                throw new IllegalArgumentException(field + ": expected true or false");
             }
-            if (isSet) {
+            if (flag.equals("true")) {
                 options.add(option);
             }
         } else if (REPEATED.contains(field)) {
@@ -101,7 +101,7 @@ final class PartWords {
 
     private static List<String> pairs(String field, Object value) {
         if (!(value instanceof Map<?, ?> map)) {
-            throw new IllegalArgumentException(field + ": this is an object in braces, {\"KEY\": \"VALUE\"}");
+            throw new IllegalArgumentException(field + ": expected an object of keys and values");
         }
         List<String> pairs = new ArrayList<>();
         map.forEach((key, one) -> {
@@ -116,7 +116,7 @@ final class PartWords {
 
     private static List<String> texts(String field, Object value) {
         if (!(value instanceof List<?> list)) {
-            throw new IllegalArgumentException(field + ": this is a list in brackets, [\"...\"]");
+            throw new IllegalArgumentException(field + ": expected a list");
         }
         List<String> texts = new ArrayList<>();
         list.forEach(one -> texts.add(text("%s[%d]".formatted(field, texts.size()), one)));
@@ -129,7 +129,7 @@ final class PartWords {
             case Number number -> number.toString();
             case Boolean truth -> truth.toString();
             case null, default ->
-                throw new IllegalArgumentException(field + ": this is a text, a number, true or false");
+                throw new IllegalArgumentException(field + ": expected a string, a number, true or false");
         };
     }
 }

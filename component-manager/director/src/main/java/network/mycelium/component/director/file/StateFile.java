@@ -26,7 +26,8 @@ record StateFile(String path, String name, Map<String, Map<String, Map<String, O
     /// The kinds whose fields become the arguments of a command.
     private static final Set<String> AS_ARGUMENTS = Set.of("directives", "policies", "roles", "tasks");
     /// What a part's fault begins with: a field's path and a colon, or the option that says the same.
-    private static final Pattern ABOUT = Pattern.compile("(?s)(?:--([a-z-]+) .*|([^ :]+): (.*))");
+    private static final Pattern ABOUT =
+            Pattern.compile("(?s)(?:(?:Invalid |Option )?--([a-z-]+)[ :].*|([^ :]+): (.*))");
 
     /// @throws IllegalArgumentException with the line and the remedy, if the text is invalid
     static StateFile parse(String path, String text) {

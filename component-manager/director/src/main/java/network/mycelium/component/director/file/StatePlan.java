@@ -72,7 +72,7 @@ final class StatePlan {
                 .filter(name -> !known.contains(name))
                 .forEach(name -> faults.add(file.fault(
                                 name,
-                                "nothing on this node knows what that is; there are: %s. If a component brings it, load that first: `component load NAME`"
+                                "unknown kind; expected one of %s. If a component provides it, load that first: `component load NAME`"
                                         .formatted(kinds.stream()
                                                 .map(DesiredKind::name)
                                                 .collect(Collectors.joining(", "))))
@@ -95,7 +95,7 @@ final class StatePlan {
     private Part wanted(DesiredKind kind, String name, Map<String, Object> fields) throws Exception {
         Part part = Part.of(kind, name, kind.change(name, fields));
         return part.step() != Step.SAME && statements.waits(kind.statement(), kind.key(name))
-                ? part.ended(Step.LEAVE, "a change of it waits for signatures; `network proposals` shows it")
+                ? part.ended(Step.LEAVE, "a change needs more signatures; `network proposals` lists it")
                 : part;
     }
 
@@ -129,14 +129,15 @@ final class StatePlan {
             return Optional.empty();
         }
         if (!applied.holds(kind, old)) {
-            return Optional.of(part.ended(Step.LEAVE, "was changed by hand since it came by this file, and stays"));
+            return Optional.of(part.ended(Step.LEAVE, "was changed by hand since this file was applied, and is kept"));
         }
         Optional<String> other = applied.other(file.name(), old);
         if (other.isPresent()) {
-            return Optional.of(part.ended(Step.LEAVE, "came by the file %s, too, and stays".formatted(other.get())));
+            return Optional.of(
+                    part.ended(Step.LEAVE, "also belongs to the file %s, and is kept".formatted(other.get())));
         }
         kept.add(old);
-        return Optional.of(prune ? part : part.ended(Step.LEAVE, "is not in the file any more; --prune takes it away"));
+        return Optional.of(prune ? part : part.ended(Step.LEAVE, "is no longer in the file; --prune removes it"));
     }
 
     boolean isDone() {
@@ -212,7 +213,7 @@ final class StatePlan {
                 .collect(Collectors.toCollection(ArrayList::new));
         long same = parts.stream().filter(part -> part.step() == Step.SAME).count();
         if (same > 0 || lines.isEmpty()) {
-            lines.add("%d %s as the file says.".formatted(same, same == 1 ? "part is" : "parts are"));
+            lines.add("%d %s unchanged.".formatted(same, same == 1 ? "part is" : "parts are"));
         }
         return String.join("\n", lines);
     }

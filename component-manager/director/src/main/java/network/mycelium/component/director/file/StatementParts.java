@@ -20,7 +20,7 @@ import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
-import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 
 /// Parts that one statement says all of, such as roles: the options of the command that says the same by hand are their
 /// fields. One without fields is none.
@@ -32,7 +32,7 @@ record StatementParts<T>(
         String name,
         String statement,
         Statements statements,
-        Command command,
+        CommandBuilder command,
         Supplier<List<T>> all,
         Form<T> form,
         Function<String, T> nothing)
@@ -58,7 +58,7 @@ record StatementParts<T>(
                         "policies",
                         Policy.KIND,
                         statements,
-                        PolicyCommands.POLICY,
+                        PolicyCommands.policySyntax(),
                         () -> desired.policies().stream()
                                 .map(Policy.Held::policy)
                                 .toList(),
@@ -79,7 +79,7 @@ record StatementParts<T>(
                         "roles",
                         RoleCodec.ROLE,
                         statements,
-                        RoleCommands.ROLE,
+                        RoleCommands.roleSyntax(),
                         desired::roles,
                         new Form<>(RoleCommands::role, Role::name, StatementParts::role, RoleCodec::body),
                         part -> new Role(part, List.of(), Optional.empty())),
@@ -87,14 +87,12 @@ record StatementParts<T>(
                         "tasks",
                         RoleCodec.TASK,
                         statements,
-                        RoleCommands.TASK,
+                        RoleCommands.taskSyntax(),
                         () -> desired.tasks().entrySet().stream()
                                 .map(task -> new Task(task.getKey(), task.getValue()))
                                 .toList(),
                         new Form<>(
-                                words -> new Task(
-                                        words.word(0),
-                                        words.words().subList(1, words.words().size())),
+                                words -> new Task(words.word(0), words.all("COMPONENT")),
                                 Task::name,
                                 task -> new Fields()
                                         .put("components", task.components(), List.of())

@@ -107,7 +107,7 @@ class RebuildTest {
         List<Rebuild.Step> steps = steps(charter, 0, 1, 2);
         assertThat(steps)
                 .extracting(Rebuild.Step::what)
-                .anyMatch(what -> what.contains("about fence: of 4 validators 2"));
+                .anyMatch(what -> what.contains("fence to the operators: of 4 validators, 2"));
         run(steps);
         assertThat(done).containsExactly("alone", "Decide by [code]", "revoke 1", "revoke 2");
     }
@@ -116,7 +116,7 @@ class RebuildTest {
     void without_enough_signatures_it_says_what_to_do_and_takes_nobody_out() {
         missing = 1;
         assertThatThrownBy(() -> run(steps(charter(List.of(0), List.of(), List.of()), 1, 0, 2)))
-                .hasMessageContaining("lacks 1 signatures")
+                .hasMessageContaining("needs more signatures (1)")
                 .hasMessageContaining("--code FILE");
         assertThat(done).containsExactly("alone", "Add by [code]");
     }

@@ -15,7 +15,6 @@ import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.instance.Revisions;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.Fakes;
-import network.mycelium.node.command.Table;
 import org.junit.jupiter.api.Test;
 
 class WaveReportTest {
@@ -82,6 +81,6 @@ class WaveReportTest {
         report.director = Fakes.of(
                 Director.class,
                 Map.of("nodes", a -> nodes, "directives", a -> List.of(directive), "waves", a -> waves));
-        return ((Table) report.run("waves", null, null)).rows();
+        return report.waves().rows();
     }
 }

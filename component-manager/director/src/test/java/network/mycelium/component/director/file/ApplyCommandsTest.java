@@ -117,7 +117,7 @@ class ApplyCommandsTest {
                         "role/keeper",
                         "task/forecast");
         Map<String, Statement> before = said();
-        assertThat(apply(FILE, "--yes").out()).contains("5 parts are as the file says.");
+        assertThat(apply(FILE, "--yes").out()).contains("5 parts are unchanged.");
         assertThat(said()).isEqualTo(before);
     }
 
@@ -130,13 +130,13 @@ class ApplyCommandsTest {
         assertThat(exported.out()).contains("\"greeter\": {}", "\"hours\": 48");
         Answer again = apply(exported.out().replace("\"name\": \"\"", "\"name\": \"copy\""), "--plan");
         assertThat(again.err()).isEmpty();
-        assertThat(again.out()).isEqualToIgnoringNewLines("5 parts are as the file says.");
+        assertThat(again.out()).isEqualToIgnoringNewLines("5 parts are unchanged.");
     }
 
     @Test
     void nobody_is_asked_without_an_answer() throws Exception {
         Answer answer = apply(FILE);
-        assertThat(answer.out()).contains("+ directives greeter", "Do that? [y/N] Nothing was changed.");
+        assertThat(answer.out()).contains("+ directives greeter", "Apply these changes? [y/N] Nothing was changed.");
         assertThat(network.said).isEmpty();
         assertThat(apply(FILE, "--json").err()).contains("--plan", "--yes");
     }
@@ -150,9 +150,10 @@ class ApplyCommandsTest {
                 "--yes");
         assertThat(answer.exit()).isEqualTo(1);
         assertThat(answer.err().lines())
-                .anySatisfy(line -> assertThat(line).startsWith("home.json line 7, directives.weather.on: --on takes"))
-                .anySatisfy(line -> assertThat(line)
-                        .startsWith("home.json line 8, directives.greeter.rolse: there is no such field"))
+                .anySatisfy(line ->
+                        assertThat(line).startsWith("home.json line 7, directives.weather.on: Invalid --on \"two\""))
+                .anySatisfy(line ->
+                        assertThat(line).startsWith("home.json line 8, directives.greeter.rolse: unknown field"))
                 .anySatisfy(line -> assertThat(line).startsWith("home.json line 5, chores: "));
         assertThat(network.said).isEmpty();
     }
@@ -163,10 +164,10 @@ class ApplyCommandsTest {
         Answer first = apply(FILE, "--yes");
         assertThat(first.exit()).isEqualTo(1);
         assertThat(first.out()).contains("! tasks forecast: nobody may say that", "+ directives greeter: done");
-        assertThat(first.err()).isEqualTo("1 of these failed. Apply the file again to go on.");
+        assertThat(first.err()).isEqualTo("1 of these failed. Apply the file again to retry.");
         network.refused = "";
         Answer second = apply(FILE, "--yes");
-        assertThat(second.out()).contains("+ tasks forecast: done", "4 parts are as the file says.");
+        assertThat(second.out()).contains("+ tasks forecast: done", "4 parts are unchanged.");
     }
 
     @Test
@@ -179,7 +180,7 @@ class ApplyCommandsTest {
         String less = "{\"name\": \"home\", \"roles\": {}}";
 
         assertThat(apply(less, "--yes").out())
-                .contains("! directives greeter: is not in the file any more; --prune takes it away")
+                .contains("! directives greeter: is no longer in the file; --prune removes it")
                 .contains("! directives weather: was changed by hand");
         assertThat(network.said).containsKey("directive/greeter");
         Answer pruned = apply(less, "--prune", "--yes");
@@ -188,7 +189,7 @@ class ApplyCommandsTest {
         assertThat(desired.directives().given()).extracting(Directive::key).containsExactly("by-hand", "weather");
         assertThat(desired.tasks()).isEmpty();
         assertThat(desired.policies()).isEmpty();
-        assertThat(apply(less, "--prune", "--plan").out()).isEqualToIgnoringNewLines("0 parts are as the file says.");
+        assertThat(apply(less, "--prune", "--plan").out()).isEqualToIgnoringNewLines("0 parts are unchanged.");
     }
 
     @Test
@@ -210,7 +211,7 @@ class ApplyCommandsTest {
         apply(rolled.formatted("2.0.0"), "--yes");
         assertThat(desired.directives().given().getFirst().rollout())
                 .hasValueSatisfying(rollout -> assertThat(rollout.from()).isEqualTo("1.0.0"));
-        assertThat(apply(rolled.formatted("2.0.0"), "--plan").out()).contains("1 part is as the file says.");
+        assertThat(apply(rolled.formatted("2.0.0"), "--plan").out()).contains("1 part is unchanged.");
     }
 
     @Test
@@ -250,5 +251,17 @@ class ApplyCommandsTest {
         Files.write(file, yaml.getBytes(ISO_8859_1));
         assertThat(commands.run("network", "apply", file.toString(), "--plan").err())
                 .contains("home.yaml, line 5: invalid UTF-8 at column 21");
+    }
+
+    @Test
+    void fields_take_units_and_aliases_and_bare_numbers_keep_their_meaning() throws Exception {
+        String bare =
+                "name: a\ndirectives:\n  weather/a: {memory: 1536, processors: 2, hours: 48, needs: {memory: 512}}";
+        String units = "name: a\ndirectives:\n  weather/a: {memory: 1.5g, cpus: 2, ttl: 2d, needs: {memory: 0.5Gi}}";
+        Answer plan = apply(units, "--dry-run");
+        assertThat(plan.out()).contains("memory: 1536", "processors: 2", "hours: 48", "needs.memory: 512");
+        assertThat(apply(bare, "--plan")).isEqualTo(plan);
+        assertThat(apply(units.replace("1.5g", "lots"), "--plan").err())
+                .startsWith("home.json line 3, directives.weather/a.memory: Invalid --memory");
     }
 }

@@ -53,8 +53,8 @@ class StateFileTest {
         StateFile file = parse(FILE);
         assertThat(file.fault("directives", "weather.core", "on: this is no number"))
                 .hasMessage("home.json line 7, directives.weather.core.on: this is no number");
-        assertThat(file.fault("directives", "weather.core", "--on takes a number, not x"))
-                .hasMessage("home.json line 7, directives.weather.core.on: --on takes a number, not x");
+        assertThat(file.fault("directives", "weather.core", "Invalid --on: x"))
+                .hasMessage("home.json line 7, directives.weather.core.on: Invalid --on: x");
         assertThat(file.fault("directives", "weather.core", "prefer[1]: no weight"))
                 .hasMessageStartingWith("home.json line 11, ");
         assertThat(file.fault("directives", "greeter", "No index lists greeter: none"))

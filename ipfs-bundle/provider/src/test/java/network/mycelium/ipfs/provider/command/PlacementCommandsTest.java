@@ -36,7 +36,7 @@ class PlacementCommandsTest {
                     return null;
                 }));
         assertThat(give(commands, "place", ROOT, "--on", "ann", "--only", "--reason", "licence"))
-                .contains("it holds now");
+                .contains("the change is in effect");
         assertThat(PlacementRule.parse(said[0])).isEqualTo(new PlacementRule(List.of(ANN), List.of(), true, "licence"));
         assertThatThrownBy(() -> give(commands, "place", ROOT, "--off", "eve"))
                 .hasMessageContaining("There is no member eve");

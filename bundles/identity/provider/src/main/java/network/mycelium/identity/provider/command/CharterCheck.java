@@ -66,8 +66,7 @@ public final class CharterCheck implements HealthCheck {
         int holders = charter.operators().size() + charter.recovery().size();
         if (isOperator(charter)) {
             office.alarms()
-                    .forEach(alarm -> problems.add(new Problem(
-                            alarm, "look at `network charter log`, and docs/operators.md for what it means")));
+                    .forEach(alarm -> problems.add(new Problem(alarm, "see `network charter log` and docs/keys.md")));
             keys(charter, holders, problems);
             codes(office, charter, problems);
             problems.addAll(OperatorCandidates.problems(office, statements));

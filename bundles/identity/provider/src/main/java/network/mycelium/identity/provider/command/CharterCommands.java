@@ -1,5 +1,9 @@
 package network.mycelium.identity.provider.command;
 
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.TEXT;
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -7,9 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,41 +21,30 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Charters.Change;
 import network.mycelium.identity.Charters.Charter;
-import network.mycelium.identity.Charters.Effect;
 import network.mycelium.identity.Charters.Keep;
-import network.mycelium.identity.Charters.Operator;
-import network.mycelium.identity.Charters.Proposal;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
-import network.mycelium.node.text.TextFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:charter` who speaks for the network: its operators, and how many must sign what.
+/// `network charter` and `network sign`: the operators, and how many must sign what.
 @Component(service = CommandGroup.class)
 public final class CharterCommands implements CommandGroup {
-    private static final int BRIEF = 12;
-    private static final int MAX_LISTED = 50;
+    static final String TOPIC = "Charter and keys";
+
     private static final int MAX_CODES = 16;
-    private static final String USAGE = """
-        [log | add NAME [PEER] | remove NAME --keep KEEP [--stay] | replace NAME PEER --keep KEEP
-         | rule KIND,... N|quorum [--validators NAME,...] | close | rebase HASH | pin HASH | check-code
-         | new-codes [N] --recovery-file FILE | sign HASH | export HASH FILE | import FILE] [--code FILE|-] [--preview]
-        KEEP: all, none, before:TIME (by when this node got it), or a FILE with a line KIND KEY for each;
-        revocations stay unless --drop-revocations\
-        """;
 
     private final NetworkIdentity identity;
 
@@ -71,53 +62,104 @@ public final class CharterCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of("charter", USAGE, "Who speaks for the network, and changes to that", 0, 4)
-                                        .with(
-                                                List.of("--preview", "--stay", "--drop-revocations"),
-                                                List.of("--code", "--keep", "--validators", "--recovery-file")),
-                                Command.of(
-                                                "sign",
-                                                "FILE [--code FILE|-]",
-                                                "Show what an exported charter says, and sign it by recovery codes",
-                                                1,
-                                                1)
-                                        .valued("--code")))
-                .usesKey("charter")
-                .localOnly("charter", "sign");
+        CommandBuilder charter = Command.named(
+                        "charter", "Show or change the charter: the operators, and who must sign what")
+                .option("--code FILE", PATH, NetworkArguments.CODES)
+                .usesKey()
+                .localOnly()
+                .example("add birch --code codes.txt");
+        changes().forEach(charter::subcommand);
+        others().forEach(charter::subcommand);
+        Command sign = Command.named("sign", "Show an exported charter, and sign it offline with recovery codes")
+                .argument("FILE", PATH, "The file that `network charter export` wrote; the signatures are added to it")
+                .option("--code FILE", PATH, NetworkArguments.CODES)
+                .example("next.charter --code codes.txt")
+                .runs(this::signExported);
+        return CommandList.of("network", charter.runs(this::present), sign).topic(TOPIC);
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        if (command.equals("sign")) {
-            return signExported(a.path(0), NetworkArguments.codes(a));
-        }
-        Charters office = NetworkIdentity.needed(charters);
-        return switch (a.word(0, "")) {
-            case "" -> present(office);
-            case "log" -> log(office);
-            case "add" -> change(office, add(a), a, out);
-            case "remove" ->
-                change(office, new Change.Remove(operator(office, a.word(1)), keep(a), a.has("--stay")), a, out);
-            case "replace" ->
-                change(
-                        office,
-                        new Change.Replace(operator(office, a.word(1)), a.word(2, PeerId::parse), keep(a)),
-                        a,
-                        out);
-            case "rule" -> rule(office, a, out);
-            case "close" -> change(office, new Change.Close(), a, out);
-            case "rebase" -> change(office, new Change.Rebase(a.word(1)), a, out);
-            case "sign" -> sign(office, a, out);
-            case "pin" -> pin(office, a.word(1));
-            case "new-codes" -> newCodes(office, a, out);
-            case "check-code" -> checkCode(office, a);
-            case "export" -> export(office, a.word(1), a.path(2));
-            case "import" -> state(office.take(NetworkArguments.document(a.path(1))));
-            default -> throw new UsageException("A charter cannot be %s.\n%s".formatted(a.word(0), USAGE));
-        };
+    private List<Command> changes() {
+        Command add = changing("add", "Add an operator")
+                .argument("MEMBER", "Name of the member, or the name to give to PEER")
+                .argument("[PEER]", NetworkArguments.PEER, "Peer ID of a node that is not a member")
+                .example("birch --code codes.txt")
+                .runs((a, out) -> change(add(a), a, out));
+        Command remove = keeping(aboutOperator("remove", "Remove an operator"))
+                .option("--stay", "Keep the node as an ordinary member")
+                .example("birch --keep all")
+                .runs((a, out) -> change(new Change.Remove(operator(a), keep(a), a.has("--stay")), a, out));
+        Command replace = keeping(aboutOperator("replace", "Replace an operator's key"))
+                .argument("PEER", NetworkArguments.PEER, "Peer ID of the new key")
+                .example("birch " + NetworkArguments.SOME_PEER + " --keep before:2026-05-01T12:00:00Z")
+                .runs((a, out) ->
+                        change(new Change.Replace(operator(a), a.get("PEER", PeerId.class), keep(a)), a, out));
+        Command rename = aboutOperator("rename", "Change the name of an operator")
+                .argument("NAME", "The new name")
+                .example("founder oak --code codes.txt")
+                .runs((a, out) -> change(new Change.Rename(operator(a), a.text("NAME")), a, out));
+        Command rule = changing("rule", "Set who must sign statements of a kind")
+                .argument("KIND,...", "Kinds of statement, or * for all without a rule of their own")
+                .argument("N", integer(0, 99).or("quorum"), "Number of operators, or quorum for the validators")
+                .option("--validators MEMBER,...", "The members that validate. Default: the current validators")
+                .example("directive 2")
+                .example("directive quorum --validators oak,birch,elm,ash")
+                .runs(this::rule);
+        Command close = changing("close", "Replace all past signatures with one list of the statements in effect")
+                .alias("checkpoint")
+                .example("--code codes.txt")
+                .runs((a, out) -> change(new Change.Close(), a, out));
+        Command rebase = withHash(changing("rebase", "Propose the changes of a charter that lost a fork again"))
+                .runs((a, out) -> change(new Change.Rebase(a.text("HASH")), a, out));
+        Command codes = changing("new-codes", "Replace the recovery codes")
+                .argument("[N]", integer(0, MAX_CODES), "Number of codes. Default: as many as the charter has")
+                .requiredOption("--recovery-file FILE", PATH, "Write the codes to this new file")
+                .example("--recovery-file new-codes.txt --code codes.txt")
+                .runs(this::newCodes);
+        return List.of(add, remove, replace, rename, rule, close, rebase, codes);
+    }
+
+    private List<Command> others() {
+        return List.of(
+                Command.named("log", "List past, proposed and rival charters").runs(a -> CharterOutput.log(office())),
+                withHash(changing("sign", "Sign a proposed charter")).runs(this::sign),
+                withHash(Command.named("pin", "Choose the charter that this node follows after a fork"))
+                        .runs(this::pin),
+                Command.named("check-code", "Verify recovery codes from --code or standard input")
+                        .runs(this::checkCode),
+                Command.named("export", "Write a proposed charter to a file for offline signing")
+                        .argument("HASH", "The first digits of the charter's hash")
+                        .argument("FILE", PATH, "The file to write")
+                        .example("a5a2c3ec6dbe next.charter")
+                        .runs(this::export),
+                Command.named("import", "Import a charter that was signed offline")
+                        .argument("FILE", PATH, "The file that `network sign` has signed")
+                        .example("next.charter")
+                        .runs(a -> CharterOutput.state(office().take(NetworkArguments.document(a.file("FILE"))))));
+    }
+
+    private static CommandBuilder changing(String name, String summary) {
+        return Command.named(name, summary).option("--dry-run|--preview", "Show the effect and sign nothing");
+    }
+
+    private static CommandBuilder aboutOperator(String name, String summary) {
+        return changing(name, summary).argument("OPERATOR", "Name or peer ID of the operator");
+    }
+
+    private static CommandBuilder keeping(CommandBuilder command) {
+        return command.requiredOption(
+                        "--keep KEEP",
+                        TEXT.or("all", "none"),
+                        "Which of its statements stay in effect: all, none, before:TIME (by arrival on this node), or a file with KIND KEY on each line")
+                .option("--drop-revocations", "Also invalidate the revocations that it signed");
+    }
+
+    private static CommandBuilder withHash(CommandBuilder command) {
+        return command.argument("HASH", "The first digits of the charter's hash")
+                .example("a5a2c3ec6dbe");
+    }
+
+    private Charters office() {
+        return NetworkIdentity.needed(charters);
     }
 
     @Override
@@ -125,99 +167,37 @@ public final class CharterCommands implements CommandGroup {
         return NetworkArguments.names(identity, kind);
     }
 
-    private static Object present(Charters office) {
-        return Table.single(values(office.present(), office.alarms()));
-    }
-
-    private static Map<String, Object> values(Charter charter, List<String> alarms) {
-        Map<String, Object> values = new LinkedHashMap<>();
-        values.put("version", charter.version());
-        values.put("hash", charter.hash());
-        values.put("made", charter.made().toString());
-        values.put(
-                "operators",
-                charter.operators().stream()
-                        .map(o -> "%s %s since version %d".formatted(o.name(), o.peer(), o.since()))
-                        .toList());
-        values.put(
-                "recovery keys",
-                charter.recovery().stream().map(PeerId::toString).toList());
-        values.put("next charter takes", charter.threshold());
-        int holders = charter.operators().size() + charter.recovery().size();
-        values.put("keys that may be lost", holders - charter.threshold());
-        values.put(
-                "rules",
-                charter.rules().stream()
-                        .map(r -> "%s: %s%s"
-                                .formatted(
-                                        r.kind(),
-                                        r.operators() == 0 ? "quorum" : Integer.toString(r.operators()),
-                                        r.once() ? ", once" : ""))
-                        .toList());
-        values.put(
-                "validators",
-                charter.validators().stream().map(PeerId::toString).toList());
-        values.put("lists that stand", charter.roots().size());
-        values.put("closed before version", charter.floor());
-        values.put("alarms", alarms);
-        return values;
-    }
-
-    private static Object log(Charters office) {
-        Table table = Table.of("version", "hash", "made", "operators", "takes", "state");
-        office.path().forEach(charter -> row(table, charter, "holds"));
-        office.proposals()
-                .forEach(p -> row(
-                        table,
-                        p.charter(),
-                        "%d missing; signed by %s"
-                                .formatted(
-                                        p.missing(),
-                                        p.signers().stream().map(PeerId::brief).collect(Collectors.joining(", ")))));
-        office.rivals().forEach(charter -> row(table, charter, "lost"));
-        return table;
-    }
-
-    private static void row(Table table, Charter charter, String state) {
-        table.row(
-                charter.version(),
-                charter.hash().substring(0, BRIEF),
-                charter.made(),
-                charter.operators().stream().map(Operator::name).toList(),
-                charter.threshold(),
-                state);
+    private Object present(Arguments a) {
+        return Table.single(CharterOutput.values(office().present(), office().alarms()));
     }
 
     private Change add(Arguments a) {
-        String name = a.word(1);
-        PeerId peer = a.word(2, "").isEmpty() ? identity.named(name).peer() : a.word(2, PeerId::parse);
-        String called = identity.member(peer).map(m -> m.name()).orElse(name);
-        return new Change.Add(called, peer);
+        String name = a.text("MEMBER");
+        PeerId peer = a.has("PEER")
+                ? a.get("PEER", PeerId.class)
+                : identity.named(name).peer();
+        return new Change.Add(identity.member(peer).map(m -> m.name()).orElse(name), peer);
     }
 
-    private static PeerId operator(Charters office, String nameOrPeer) {
-        return office.present().operators().stream()
+    private PeerId operator(Arguments a) {
+        String nameOrPeer = a.text("OPERATOR");
+        return office().present().operators().stream()
                 .filter(o -> o.name().equals(nameOrPeer) || o.peer().toString().equals(nameOrPeer))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no operator %s; `network charter` shows them.".formatted(nameOrPeer)))
+                        "There is no operator %s; `network charter` lists them.".formatted(nameOrPeer)))
                 .peer();
     }
 
-    private Object rule(Charters office, Arguments a, PrintStream out) throws Exception {
-        String number = a.word(2);
-        if (!number.matches("quorum|[1-9][0-9]?|0")) {
-            throw new UsageException(
-                    "Invalid rule \"%s\": expected a number of operators, or quorum.".formatted(number));
-        }
+    private Object rule(Arguments a, PrintStream out) throws Exception {
+        Charter before = office().present();
         List<PeerId> validators = a.has("--validators")
                 ? a.list("--validators", "").stream()
                         .map(name -> identity.named(name).peer())
                         .toList()
                 : null;
-        var change = new Change.Decide(a.word(1), number.equals("quorum") ? 0 : Integer.parseInt(number), validators);
-        Charter before = office.present();
-        Object state = change(office, change, a, out);
+        var change = new Change.Decide(a.text("KIND"), a.is("N", "quorum") ? 0 : a.number("N"), validators);
+        Object state = change(change, a, out);
         if (change.operators() == 0 && !a.has("--json")) {
             List<String> idle = (validators == null ? before.validators() : validators)
                     .stream()
@@ -225,7 +205,7 @@ public final class CharterCommands implements CommandGroup {
                             .map(peer ->
                                     identity.member(peer).map(m -> m.name()).orElse(peer.toString()))
                             .toList();
-            QuorumWarnings.of(before.rules(), Set.copyOf(Arrays.asList(a.word(1).split(","))), idle)
+            QuorumWarnings.of(before.rules(), Set.copyOf(a.list("KIND", "")), idle)
                     .forEach(out::println);
         }
         return state;
@@ -245,10 +225,7 @@ public final class CharterCommands implements CommandGroup {
 
     private static Keep keep(Arguments a) throws IOException {
         boolean revocations = !a.has("--drop-revocations");
-        String what = a.option("--keep", "");
-        if (what.isEmpty()) {
-            throw new UsageException("Say what stands of what it said: --keep all, none, before:TIME or FILE.");
-        }
+        String what = a.text("--keep");
         if (what.equals("all")) {
             return new Keep(null, null, revocations);
         }
@@ -259,122 +236,98 @@ public final class CharterCommands implements CommandGroup {
             try {
                 return new Keep(Instant.parse(what.substring("before:".length())), null, revocations);
             } catch (DateTimeParseException e) {
-                throw new UsageException("A time is like 2026-05-01T12:00:00Z, not " + what, e);
+                throw new UsageException(
+                        "Invalid --keep \"%s\": expected a time such as before:2026-05-01T12:00:00Z.".formatted(what),
+                        e);
             }
         }
-        return new Keep(null, Set.copyOf(TextFile.read(a.path(what)).lines().toList()), revocations);
+        if (what.isEmpty()) {
+            throw new UsageException("Invalid --keep \"\": expected all, none, before:TIME or a file.");
+        }
+        Set<String> only = NetworkArguments.lines(a.path(what)).stream()
+                .map(line -> line.replaceFirst("\\s+", " "))
+                .collect(Collectors.toSet());
+        return new Keep(null, only, revocations);
     }
 
-    private static Object change(Charters office, Change change, Arguments a, PrintStream out) throws Exception {
-        return change(office, change, NetworkArguments.codes(a), a, out);
+    private Object change(Change change, Arguments a, PrintStream out) throws Exception {
+        return change(change, NetworkArguments.codes(a), a, out);
     }
 
-    private static Object change(Charters office, Change change, List<String> codes, Arguments a, PrintStream out)
-            throws Exception {
-        show(office.preview(change), out, a.has("--json"));
-        return a.has("--preview") ? null : state(office.propose(change, codes));
+    private Object change(Change change, List<String> codes, Arguments a, PrintStream out) throws Exception {
+        CharterOutput.show(office().preview(change), out, a.has("--json"));
+        return a.has("--dry-run") ? null : CharterOutput.state(office().propose(change, codes));
     }
 
     /// The codes are on the disk before the charter that names them can hold.
-    private static Object newCodes(Charters office, Arguments a, PrintStream out) throws Exception {
-        String file = a.option("--recovery-file", "");
-        if (file.isEmpty()) {
-            throw new UsageException("Say where the new codes go: --recovery-file FILE.");
-        }
-        int number = Integer.parseInt(
-                a.word(1, Integer.toString(office.present().recovery().size())));
-        if (number < 0 || number > MAX_CODES) {
-            throw new UsageException("At most %d codes at once, not %d".formatted(MAX_CODES, number));
-        }
-        List<Charters.RecoveryCode> codes = office.newCodes(number);
-        if (!a.has("--preview")) {
+    private Object newCodes(Arguments a, PrintStream out) throws Exception {
+        Path file = a.file("--recovery-file");
+        int number = a.number("N", office().present().recovery().size());
+        List<Charters.RecoveryCode> codes = office().newCodes(number);
+        if (!a.has("--dry-run")) {
             NetworkArguments.writeCodes(
-                    NetworkArguments.ownersFile(a.path(file)),
+                    NetworkArguments.ownersFile(file),
                     codes.stream().map(Charters.RecoveryCode::words).toList());
         }
         var change = new Change.Recovery(
                 codes.stream().map(Charters.RecoveryCode::key).toList());
-        // The charter is theirs, too: most of those whom it names sign it.
+        // A majority of the new charter's keys must sign it too.
         List<String> signing = new ArrayList<>(NetworkArguments.codes(a));
         codes.forEach(code -> signing.add(code.words()));
-        Object state = change(office, change, signing, a, out);
-        return state == null ? null : state + " The new codes are in %s; keep them off this machine.".formatted(file);
+        Object state = change(change, signing, a, out);
+        return state == null ? null : state + " The new codes are in %s; keep them off this host.".formatted(file);
     }
 
-    private Object signExported(Path file, List<String> codes) throws Exception {
+    private Object signExported(Arguments a) throws Exception {
+        Path file = a.file("FILE");
+        List<String> codes = NetworkArguments.codes(a);
         NetworkIdentity.ExportedCharter exported = identity.signExported(NetworkArguments.document(file), codes);
         if (!codes.isEmpty()) {
             AtomicFiles.write(file, exported.file());
         }
-        Map<String, Object> values = values(exported.charter(), List.of());
+        Map<String, Object> values = CharterOutput.values(exported.charter(), List.of());
         values.remove("alarms");
         values.put(
                 "signed by", exported.signers().stream().map(PeerId::toString).toList());
         return Table.single(values);
     }
 
-    private static Object sign(Charters office, Arguments a, PrintStream out) throws Exception {
+    private Object sign(Arguments a, PrintStream out) throws Exception {
         if (!a.has("--json")) {
-            office.undoes(a.word(1))
+            office().undoes(a.text("HASH"))
                     .forEach(other -> out.printf(
-                            "This node signed %s for the same charter. That one may already hold where you cannot see;"
-                                    + " this one undoes it there.%n",
-                            other.substring(0, BRIEF)));
+                            "This node already signed %s, another successor of the same charter. If that is in effect on unreachable nodes, this charter undoes it there.%n",
+                            other.substring(0, CharterOutput.BRIEF)));
         }
         boolean holds =
-                office.path().stream().anyMatch(charter -> charter.hash().startsWith(a.word(1)));
+                office().path().stream().anyMatch(charter -> charter.hash().startsWith(a.text("HASH")));
         if (!holds) {
-            show(office.preview(a.word(1)), out, a.has("--json"));
+            CharterOutput.show(office().preview(a.text("HASH")), out, a.has("--json"));
         }
-        return a.has("--preview") ? null : state(office.sign(a.word(1), NetworkArguments.codes(a)));
+        return a.has("--dry-run")
+                ? null
+                : CharterOutput.state(office().sign(a.text("HASH"), NetworkArguments.codes(a)));
     }
 
-    private static void show(Effect effect, PrintStream out, boolean quiet) {
-        if (quiet) {
-            return;
-        }
-        list("Falls", effect.falls(), out);
-        list("Comes back", effect.comesBack(), out);
-        out.println(
-                effect.mayBeLost() == 0
-                        ? "Once it holds, no key may be lost: one more loss, and nobody can amend it."
-                        : "Once it holds, %d of its keys may be lost.".formatted(effect.mayBeLost()));
+    private Object pin(Arguments a) throws Exception {
+        String hash = a.text("HASH");
+        office().pin(hash);
+        return "This node is pinned to charter %s and ignores its rivals.".formatted(hash.toLowerCase(Locale.ROOT));
     }
 
-    private static void list(String title, List<Statement> all, PrintStream out) {
-        all.stream()
-                .limit(MAX_LISTED)
-                .forEach(s -> out.printf("%s: %s %s, number %d%n", title, s.kind(), s.key(), s.sequence()));
-        if (all.size() > MAX_LISTED) {
-            out.printf("%s: %d more%n", title, all.size() - MAX_LISTED);
-        }
-    }
-
-    private static String state(Proposal proposal) {
-        String hash = proposal.charter().hash().substring(0, BRIEF);
-        return proposal.missing() == 0
-                ? "Charter %d (%s) holds now.".formatted(proposal.charter().version(), hash)
-                : "Charter %d (%s) lacks %d signatures: `network charter sign %s` on other operators' nodes, or --code."
-                        .formatted(proposal.charter().version(), hash, proposal.missing(), hash);
-    }
-
-    private static Object pin(Charters office, String hash) throws Exception {
-        office.pin(hash);
-        return "This node follows no charter but %s in its place.".formatted(hash.toLowerCase(Locale.ROOT));
-    }
-
-    private static Object checkCode(Charters office, Arguments a) throws Exception {
+    private Object checkCode(Arguments a) throws Exception {
         List<String> codes = a.has("--code") ? NetworkArguments.codes(a) : List.of(a.firstLineOf("-"));
         for (String code : codes) {
-            if (!office.checkCode(code)) {
-                throw new IllegalArgumentException("A code is none of the present charter's.");
+            if (!office().checkCode(code)) {
+                throw new IllegalArgumentException("A recovery code does not belong to the current charter.");
             }
         }
-        return codes.size() + " of the present charter's recovery codes.";
+        return "Valid recovery codes of the current charter: %d.".formatted(codes.size());
     }
 
-    private static Object export(Charters office, String hash, Path file) throws Exception {
-        Files.write(file, office.export(hash));
-        return "Written to %s; `network charter import` takes it back when it was signed.".formatted(file);
+    private Object export(Arguments a) throws Exception {
+        Path file = a.file("FILE");
+        Files.write(file, office().export(a.text("HASH")));
+        return "Written to %s. Sign it with `network sign`, then run `network charter import`.".formatted(file);
     }
 }

@@ -1,8 +1,10 @@
 package network.mycelium.identity.provider.command;
 
-import java.io.PrintStream;
+import static java.time.temporal.ChronoUnit.DAYS;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.duration;
+
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +18,6 @@ import network.mycelium.identity.StatementDescriber;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.member.Exclusion;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -31,10 +32,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// `network:` what whoever the charter names decides about members, and proofs of what was decided.
+/// The `network` commands that admit and exclude members by decision, and prove decisions.
 @Component(service = CommandGroup.class)
 public final class DecisionCommands implements CommandGroup {
-    private static final int MAX_DAYS = 36_500;
+    private static final String LONGEST = "36500d";
 
     private final NetworkIdentity identity;
 
@@ -55,62 +56,49 @@ public final class DecisionCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of(
-                                                "exclude",
-                                                "NAME REASON [--days N]",
-                                                "Have a member cut off on every node",
-                                                2,
-                                                2)
-                                        .valued("--days"),
-                                Command.of("include", "NAME [REASON]", "End an exclusion", 1, 2),
-                                Command.of(
-                                                "admit",
-                                                "PEER NAME [--access LEVEL] [--roles R,...] [--labels K=V,...]",
-                                                "Have a node let in that has no ticket; it comes by `network enter`",
-                                                2,
-                                                2)
-                                        .valued("--access", "--roles", "--labels"),
-                                Command.of(
-                                        "enter",
-                                        "GENESIS-FILE ADDRESS",
-                                        "Take this node's place in a network that let it in",
-                                        2,
-                                        2),
-                                Command.of(
-                                        "prove", "KIND KEY FILE", "Write a proof that something holds to a file", 3, 3),
-                                Command.of(
-                                                "verify-proof",
-                                                "FILE [--genesis FILE]",
-                                                "Check a proof, on a node that need not belong to the network",
-                                                1,
-                                                1)
-                                        .valued("--genesis")))
-                .usesKey("exclude", "include", "admit", "enter")
-                .localOnly("enter", "prove", "verify-proof");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        return switch (command) {
-            case "exclude" -> exclude(a);
-            case "include" -> include(a);
-            case "admit" -> admit(a);
-            case "enter" ->
-                "This node is a member of %s."
-                        .formatted(identity.enter(NetworkArguments.document(a.path(0)), a.word(1, Multiaddr::parse))
-                                .name());
-            case "prove" -> prove(a);
-            case "verify-proof" -> verify(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+        Command exclude = Command.named("exclude", "Block a member on all nodes without revoking its certificate")
+                .argument("MEMBER", NetworkArguments.MEMBER)
+                .argument("REASON", "The reason, which is signed with the decision")
+                .option(
+                        "--duration|--days DURATION",
+                        duration(DAYS).between("1s", LONGEST).orElse(LONGEST),
+                        "How long the exclusion lasts")
+                .usesKey()
+                .example("birch 'sends corrupt blocks' --duration 7d")
+                .runs(this::exclude);
+        Command include = Command.named("include", "End the exclusion of a member")
+                .argument("MEMBER", NetworkArguments.MEMBER)
+                .argument("[REASON]", "The reason, which is signed with the decision")
+                .usesKey()
+                .example("birch 'disk replaced'")
+                .runs(this::include);
+        Command admit = NetworkArguments.withTerms(
+                        Command.named("admit", "Admit a node by its peer ID, without a ticket"))
+                .details("The node then joins with `network enter`.")
+                .argument("PEER", NetworkArguments.PEER, "Peer ID of the node")
+                .argument("NAME", "Name of the new member")
+                .usesKey()
+                .example(NetworkArguments.SOME_PEER + " birch --labels zone=a")
+                .runs(this::admit);
+        Command prove = NetworkArguments.withStatement(
+                        Command.named("prove", "Write a proof that a statement is in effect to a file"))
+                .alias("export-proof")
+                .argument("FILE", PATH, "The file to write")
+                .topic(StatementCommands.TOPIC)
+                .example("directive weather weather.proof")
+                .runs(this::prove);
+        Command verify = Command.named("verify-proof", "Verify a proof; this node need not be a member")
+                .argument("FILE", PATH, "The file that `network prove` wrote")
+                .option("--genesis FILE", PATH, "Require the proof to belong to the network of this genesis document")
+                .topic(StatementCommands.TOPIC)
+                .example("weather.proof --genesis home.genesis")
+                .runs(this::verify);
+        return CommandList.of("network", exclude, include, admit, prove, verify).topic("Members");
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
-        return command.equals("include") && kind.equals("NAME") && statements != null
+        return command.equals("include") && kind.equals("MEMBER") && statements != null
                 ? identity.members().stream()
                         .filter(this::isExcluded)
                         .map(Member::name)
@@ -127,23 +115,19 @@ public final class DecisionCommands implements CommandGroup {
     }
 
     private Object exclude(Arguments a) throws Exception {
-        int days = a.number("--days", MAX_DAYS);
-        if (days < 1 || days > MAX_DAYS) {
-            throw new UsageException("Somebody is excluded for 1 to %d days.".formatted(MAX_DAYS));
-        }
-        return told(office().exclude(identity.named(a.word(0)).peer(), a.word(1), new byte[0], Duration.ofDays(days)));
+        PeerId peer = identity.named(a.text("MEMBER")).peer();
+        return told(office().exclude(peer, a.text("REASON"), new byte[0], a.duration("--duration")));
     }
 
     private Object include(Arguments a) throws Exception {
-        Member member = NetworkArguments.anyMember(identity, a.word(0));
+        Member member = NetworkArguments.anyMember(identity, a.text("MEMBER"));
         if (!isExcluded(member)) {
             throw new IllegalArgumentException(
                     member.revoked()
-                            ? "%s is revoked, not excluded; `network readmit` lets it in again."
-                                    .formatted(member.name())
+                            ? "%s is revoked, not excluded. Use `network readmit`.".formatted(member.name())
                             : "%s is not excluded.".formatted(member.name()));
         }
-        return told(office().include(member.peer(), a.word(1, "")));
+        return told(office().include(member.peer(), a.option("REASON", "")));
     }
 
     private boolean isExcluded(Member member) {
@@ -155,25 +139,25 @@ public final class DecisionCommands implements CommandGroup {
 
     private Object admit(Arguments a) throws Exception {
         return told(office().admit(
-                        a.word(0, PeerId::parse),
-                        a.word(1),
-                        Access.parse(a.option("--access", "standard")),
-                        a.list("--roles", "hypha"),
+                        a.get("PEER", PeerId.class),
+                        a.text("NAME"),
+                        a.get("--access", Access.class),
+                        NetworkArguments.roles(a),
                         a.pairs("--labels")));
     }
 
     private Object prove(Arguments a) throws Exception {
-        Files.write(a.path(2), NetworkIdentity.needed(statements).prove(a.word(0), a.word(1)));
-        return "Written to %s; `mycelium verify-proof` checks it anywhere.".formatted(a.word(2));
+        Files.write(a.file("FILE"), NetworkIdentity.needed(statements).prove(a.text("KIND"), a.text("KEY")));
+        return "Written to %s; `mycelium verify-proof` checks it anywhere.".formatted(a.file("FILE"));
     }
 
     private Object verify(Arguments a) throws Exception {
-        Proven proven = identity.verify(NetworkArguments.document(a.path(0)));
+        Proven proven = identity.verify(NetworkArguments.document(a.file("FILE")));
         if (a.has("--genesis")) {
-            String network = Hash.sha256(NetworkArguments.document(a.path(a.option("--genesis", ""))))
-                    .toString();
+            String network =
+                    Hash.sha256(NetworkArguments.document(a.file("--genesis"))).toString();
             if (!network.equals(proven.network().id())) {
-                throw new UsageException("The proof is of the network %s, not of %s."
+                throw new UsageException("The proof belongs to network %s, not to %s."
                         .formatted(proven.network().id(), network));
             }
         }

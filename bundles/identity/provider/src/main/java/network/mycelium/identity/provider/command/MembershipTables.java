@@ -53,7 +53,7 @@ final class MembershipTables {
                     identity.audit(), a.number("--lines", Integer.MAX_VALUE), a.number("--before", Integer.MAX_VALUE));
         }
         if (a.has("--lines") || a.has("--before")) {
-            throw new UsageException("--check compares the whole log; it takes neither --lines nor --before.");
+            throw new UsageException("Option --check cannot be combined with --lines or --before.");
         }
         Table table = Table.of("member", "entries", "state");
         identity.checkAudit()
@@ -62,9 +62,6 @@ final class MembershipTables {
     }
 
     private static Object page(List<AuditEntry> all, int lines, int before) {
-        if (lines < 1) {
-            throw new UsageException("--lines takes 1 or more.");
-        }
         List<AuditEntry> earlier =
                 all.stream().filter(entry -> entry.number() < before).toList();
         List<AuditEntry> page = earlier.subList(Math.max(0, earlier.size() - lines), earlier.size());

@@ -61,7 +61,7 @@ public final class NetworkPlace implements Readiness, CommandRecorder {
             return "This node's network is of format 1. Run `network upgrade` on its founder; `node health` has details.";
         }
         return "This node belongs to a network and has not taken its place there. Retry if it has just started."
-                + " Otherwise `node log --level ERROR` tells why;"
+                + " Otherwise `node log --level ERROR` shows why;"
                 + " `network leave` forgets the network.";
     }
 

@@ -1,10 +1,8 @@
 package network.mycelium.identity.provider.command;
 
-import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.core.store.Usage;
@@ -12,7 +10,6 @@ import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.statements.StatementCompaction.Result;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
@@ -39,30 +36,17 @@ public final class QuotaCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of("quota", "", "Show how many objects and bytes each signer uses", 0, 0),
-                                Command.of(
-                                                "compact",
-                                                "[--force]",
-                                                "Free the quota of removed objects now; --force disregards members"
-                                                        + " of older versions",
-                                                0,
-                                                0)
-                                        .flags("--force")))
-                .allow(Access.READ_ONLY, "quota")
-                .usesKey("compact")
-                .answers(
-                        "[signer, kinds, objects:integer, max objects:integer, bytes:integer, max bytes:integer]",
-                        "quota")
-                .answers("[kind, removed:integer, state]", "compact");
-    }
-
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws IdentityException {
-        MembershipMonitor there = NetworkIdentity.needed(monitor);
-        return command.equals("quota") ? quota(there) : compact(there.compact(a.has("--force")));
+        Command quota = Command.named("quota", "Show how many objects and bytes each signer uses")
+                .access(Access.READ_ONLY)
+                .answers("[signer, kinds, objects:integer, max objects:integer, bytes:integer, max bytes:integer]")
+                .runs(a -> quota(NetworkIdentity.needed(monitor)));
+        Command compact = Command.named("compact", "Free the quota that removed objects still use")
+                .option("--force", "Compact even if members run an older version that does not support it")
+                .usesKey()
+                .answers("[kind, removed:integer, state]")
+                .example("--force")
+                .runs(a -> compact(NetworkIdentity.needed(monitor).compact(a.has("--force"))));
+        return CommandList.of("network", quota, compact).topic("Maintenance");
     }
 
     private Table quota(MembershipMonitor there) {
@@ -84,7 +68,7 @@ public final class QuotaCommands implements CommandGroup {
     private static Table compact(List<Result> results) {
         String blocked = results.stream()
                 .filter(result -> result.reachable() < result.needed())
-                .map(result -> "%s takes %d signers, %d are reachable"
+                .map(result -> "%s requires %d signers, %d are reachable"
                         .formatted(result.kind(), result.needed(), result.reachable()))
                 .collect(Collectors.joining("; "));
         if (!blocked.isEmpty()) {

@@ -1,6 +1,7 @@
 package network.mycelium.identity.provider.command;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.PATH;
+
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +22,6 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -31,6 +31,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// What operators sign together: `network:proposals`, `approve`, `fallen`, `endorse`.
 @Component(service = CommandGroup.class)
 public final class StatementCommands implements CommandGroup {
+    static final String TOPIC = "Proposals";
+
     private static final int BRIEF = 12;
 
     private final NetworkIdentity identity;
@@ -52,54 +54,50 @@ public final class StatementCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        return CommandList.of(
-                        "network",
-                        List.of(
-                                Command.of(
-                                        "proposals", "", "List what waits for more signatures, with its content", 0, 0),
-                                Command.of(
-                                                "approve",
-                                                "KIND KEY [--id ID]",
-                                                "Sign a proposal; --id chooses among several about the same",
-                                                2,
-                                                2)
-                                        .valued("--id"),
-                                Command.of(
-                                        "export-proposal",
-                                        "KIND KEY FILE",
-                                        "Write what waits or holds to a file, for a node that is not connected",
-                                        3,
-                                        3),
-                                Command.of("import-proposal", "FILE", "Take what was exported on another node", 1, 1),
-                                Command.of("fallen", "", "What held until a charter took its signers' word away", 0, 0),
-                                Command.of(
-                                                "endorse",
-                                                "KIND KEY | --signed-by NAME-OR-PEER",
-                                                "Stand by what another operator said, one thing or all of it",
-                                                0,
-                                                2)
-                                        .valued("--signed-by")))
-                .allow(Access.READ_ONLY, "proposals", "fallen")
-                .usesKey("endorse", "approve")
-                .localOnly("export-proposal", "import-proposal")
-                .answers(
-                        "[kind, key, number:integer, signers:texts, id, proposed by, state, detail:texts]", "proposals")
-                .answers("[kind, key, number:integer, signers:texts, detail:texts]", "fallen");
+        Command proposals = Command.named(
+                        "proposals", "List the statements that need more signatures, with their content")
+                .access(Access.READ_ONLY)
+                .answers("[kind, key, number:integer, signers:texts, id, proposed by, state, detail:texts]")
+                .runs(a -> proposals(said()));
+        Command approve = NetworkArguments.withStatement(Command.named("approve", "Sign a proposal"))
+                .option("--id ID", "ID of the proposal, if several have this kind and key")
+                .usesKey()
+                .example("directive weather")
+                .runs(a -> approve(
+                        said(),
+                        a.text("KIND"),
+                        a.text("KEY"),
+                        a.option("--id", "").toLowerCase(Locale.ROOT)));
+        Command export = NetworkArguments.withStatement(
+                        Command.named("export-proposal", "Write a proposal or statement to a file for an offline node"))
+                .argument("FILE", PATH, "The file to write")
+                .example("directive weather weather.proposal")
+                .runs(this::export);
+        Command take = Command.named("import-proposal", "Import a proposal or statement that another node exported")
+                .argument("FILE", PATH, "The file that `network export-proposal` wrote")
+                .example("weather.proposal")
+                .runs(a -> table(said().take(NetworkArguments.document(a.file("FILE")))));
+        Command fallen = Command.named(
+                        "fallen", "List statements that became invalid when a charter change removed their signers")
+                .alias("invalidated")
+                .access(Access.READ_ONLY)
+                .answers("[kind, key, number:integer, signers:texts, detail:texts]")
+                .runs(a -> table(said().fallen()));
+        Command endorse = Command.named(
+                        "endorse", "Co-sign statements so that they outlast the removal of their signer")
+                .argument("[KIND]", "Kind of the statement, such as directive")
+                .argument("[KEY]", "Key of the statement, such as a component's name")
+                .option("--signed-by NAME-OR-PEER", "Endorse all statements of this operator except certificates")
+                .usesKey()
+                .example("directive weather")
+                .example("--signed-by birch")
+                .runs(a -> a.has("--signed-by") ? endorseAll(said(), a.text("--signed-by")) : endorse(said(), a));
+        return CommandList.of("network", proposals, approve, export, take, fallen, endorse)
+                .topic(TOPIC);
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
-        Statements said = NetworkIdentity.needed(statements);
-        return switch (command) {
-            case "proposals" -> proposals(said);
-            case "fallen" -> table(said.fallen());
-            case "approve" ->
-                approve(said, a.word(0), a.word(1), a.option("--id", "").toLowerCase(Locale.ROOT));
-            case "endorse" -> a.has("--signed-by") ? endorseAll(said, a.option("--signed-by", "")) : endorse(said, a);
-            case "export-proposal" -> export(said, a);
-            case "import-proposal" -> table(said.take(NetworkArguments.document(a.path(0))));
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private Statements said() {
+        return NetworkIdentity.needed(statements);
     }
 
     @Override
@@ -155,18 +153,15 @@ public final class StatementCommands implements CommandGroup {
                                     brief(one),
                                     String.join(", ", StatementDescriber.describe(describers, one.statement()))))
                     .toList();
-            throw new IllegalArgumentException("%d proposals are about the %s %s. Choose one:\n%s"
+            throw new IllegalArgumentException("There are %d proposals for %s %s. Choose one:\n%s"
                     .formatted(rivals.size(), kind, key, String.join("\n", lines)));
         }
         said.approve(kind, key, rivals.isEmpty() ? id : rivals.getFirst().id());
-        return said.waits(kind, key) ? "Signed; others must sign as well." : "Signed; it holds now.";
+        return said.waits(kind, key) ? "Signed; more signatures are required." : "Signed; the change is in effect.";
     }
 
     private static Object endorse(Statements said, Arguments a) throws Exception {
-        if (a.word(1, "").isEmpty()) {
-            throw new UsageException("Say what is endorsed: KIND KEY, or --signed-by NAME-OR-PEER.");
-        }
-        Statement statement = said.endorse(a.word(0), a.word(1));
+        Statement statement = said.endorse(a.text("KIND"), a.text("KEY"));
         return said.told(statement.kind(), statement.key());
     }
 
@@ -188,10 +183,10 @@ public final class StatementCommands implements CommandGroup {
                 refused.add("%s %s: %s".formatted(statement.kind(), statement.key(), e.getMessage()));
             }
         }
-        String done = "%d statements that %s signed are endorsed.".formatted(endorsed, who);
+        String done = "Endorsed %d statements of %s.".formatted(endorsed, who);
         if (!refused.isEmpty()) {
             throw new IllegalStateException(
-                    "%s %d are not:\n%s".formatted(done, refused.size(), String.join("\n", refused)));
+                    "%s %d failed:\n%s".formatted(done, refused.size(), String.join("\n", refused)));
         }
         return done;
     }
@@ -201,8 +196,8 @@ public final class StatementCommands implements CommandGroup {
         return there != null && there.id().equals(peer);
     }
 
-    private static Object export(Statements said, Arguments a) throws Exception {
-        Files.write(a.path(2), said.export(a.word(0), a.word(1)));
-        return "Written to %s; `network import-proposal` takes it on the other node.".formatted(a.word(2));
+    private Object export(Arguments a) throws Exception {
+        Files.write(a.file("FILE"), said().export(a.text("KIND"), a.text("KEY")));
+        return "Written to %s. Run `network import-proposal` on the other node.".formatted(a.file("FILE"));
     }
 }

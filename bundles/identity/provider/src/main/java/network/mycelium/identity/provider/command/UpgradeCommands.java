@@ -1,6 +1,8 @@
 package network.mycelium.identity.provider.command;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.PATH;
+import static network.mycelium.node.command.ValueType.parsedBy;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,27 +49,31 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
 
     @Override
     public CommandList commands() {
-        Command upgrade = Command.of(
-                        UPGRADE,
-                        "[ADDRESS...] [--recovery-file FILE [--yes] | --dry-run]",
-                        "Give a network of format 1 its first charter, on the founder; ADDRESS: a member to ask first",
-                        0,
-                        64)
-                .with(List.of("--yes", "--dry-run"), List.of("--recovery-file"));
-        return CommandList.of("network", List.of(upgrade)).usesKey(UPGRADE).localOnly(UPGRADE);
+        Command upgrade = Command.named(UPGRADE, "Upgrade a network of format 1 by creating its first charter")
+                .details("Run this on the founder. The other members follow when they reach it.")
+                .argument(
+                        "[ADDRESS...]",
+                        parsedBy(UpgradeCommands::address),
+                        "Address of a member to sync with first, ending in /p2p/ID")
+                .option(
+                        "--recovery-file FILE",
+                        PATH,
+                        "Write the recovery codes to this new file; required except with --dry-run")
+                .option("--dry-run", "Show what the upgraded network would have and change nothing")
+                .option("--yes", "Upgrade even if statements are left out or members are unreachable")
+                .usesKey()
+                .localOnly()
+                .example("--recovery-file codes.txt")
+                .runs(this::upgrade);
+        return CommandList.of("network", upgrade).topic("Maintenance");
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) throws Exception {
+    private Object upgrade(Arguments a) throws Exception {
         PendingUpgrade upgrade = pending;
         if (upgrade == null) {
             return "This node has no network of format 1; there is nothing to upgrade.";
         }
-        List<Multiaddr> addresses = new ArrayList<>();
-        for (int i = 0; i < a.words().size(); i++) {
-            addresses.add(a.word(i, UpgradeCommands::address));
-        }
-        if (upgrade.askAll(addresses)) {
+        if (upgrade.askAll(a.all("ADDRESS").stream().map(Multiaddr::parse).toList())) {
             return "The founder has upgraded the network, and this node has followed.";
         }
         PendingUpgrade.Plan plan = upgrade.plan();
@@ -77,8 +83,7 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
         }
         String file = a.option("--recovery-file", "");
         if (file.isEmpty()) {
-            throw new UsageException(
-                    "The charter needs a file for its recovery codes: network upgrade --recovery-file FILE");
+            throw new UsageException("Missing option --recovery-file.");
         }
         if (!a.has("--yes") && !(plan.leftOut().isEmpty() && plan.unreached().isEmpty())) {
             throw new IdentityException(Kind.STATE, losses(plan));
@@ -88,14 +93,14 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
         NetworkArguments.writeCodes(codes, plan.codes());
         upgrade.create(plan);
         values.put("id", plan.store().genesis().hash().toString());
-        values.put("recovery codes", "in %s; keep them off this machine".formatted(codes));
+        values.put("recovery codes", "in %s; keep them off this host".formatted(codes));
         return Table.single(values);
     }
 
     private static Multiaddr address(String text) {
         Multiaddr address = Multiaddr.parse(text);
         if (address.peer().isEmpty()) {
-            throw new IllegalArgumentException("Invalid address %s: expected it to end in /p2p/ID".formatted(text));
+            throw new IllegalArgumentException("expected %s to end in /p2p/ID.".formatted(text));
         }
         return address;
     }
@@ -103,7 +108,7 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
     private static String losses(PendingUpgrade.Plan plan) {
         List<String> losses = new ArrayList<>(plan.leftOut());
         if (!plan.unreached().isEmpty()) {
-            losses.add("what only these members know, which did not answer: " + String.join(", ", plan.unreached()));
+            losses.add("statements that only these unreachable members have: " + String.join(", ", plan.unreached()));
         }
         return "The upgraded network would lack:\n  %s\nNothing was changed. Repeat with --yes to accept that; the old files are kept."
                 .formatted(String.join("\n  ", losses));
@@ -137,6 +142,6 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
 
     @Override
     public String problem() {
-        return "This node has not read its network of format 1 yet. `node log --level ERROR` tells why.";
+        return "This node has not read its network of format 1 yet. `node log --level ERROR` shows why.";
     }
 }

@@ -105,35 +105,35 @@ class CharterCommandsTest {
     @Test
     void what_falls_is_shown_before_and_a_preview_changes_nothing() {
         Answer preview = run("network", "charter", "remove", "bob", "--keep", "none", "--preview");
-        assertThat(preview.out()).contains("Falls: directive greeter, number 7", "1 of its keys may be lost");
+        assertThat(preview.out()).contains("Invalidates: directive greeter, revision 7", "the loss of 1 of its keys");
         assertThat(asked).isEmpty();
 
         Answer done = run("network", "charter", "remove", "bob", "--keep", "none");
-        assertThat(done.out()).contains("lacks 1 signatures", "network charter sign abababababab");
+        assertThat(done.out()).contains("needs more signatures (1)", "network charter sign abababababab");
         assertThat(proposed()).isEqualTo(new Change.Remove(BOB, Keep.NONE, false));
         missing = 0;
         assertThat(run("network", "charter", "remove", "bob", "--keep", "all", "--stay")
                         .out())
-                .contains("holds now");
+                .contains("is in effect");
     }
 
     @Test
     void who_is_taken_out_is_taken_out_with_a_word_on_what_stands() throws Exception {
         Answer silent = run("network", "charter", "remove", "bob");
         assertThat(silent.exit()).isNotZero();
-        assertThat(silent.err()).contains("--keep all, none, before:TIME or FILE");
+        assertThat(silent.err()).contains("Missing option --keep");
         assertThat(run("network", "charter", "remove", "eve", "--keep", "all").err())
                 .contains("no operator eve");
         assertThat(run("network", "charter", "remove", "bob", "--keep", "before:noon")
                         .err())
-                .contains("A time is like");
+                .contains("expected a time such as");
         assertThat(asked).isEmpty();
 
         run("network", "charter", "remove", "bob", "--keep", "before:2026-05-01T12:00:00Z", "--drop-revocations");
         assertThat(proposed())
                 .isEqualTo(new Change.Remove(BOB, new Keep(Instant.parse("2026-05-01T12:00:00Z"), null, false), false));
         asked.clear();
-        Path list = Files.writeString(folder.resolve("list"), "directive greeter\n");
+        Path list = Files.writeString(folder.resolve("list"), "\uFEFF# what stays\r\ndirective\tgreeter \r\n\r\n");
         run("network", "charter", "replace", "bob", NEXT.toString(), "--keep", list.toString());
         assertThat(proposed())
                 .isEqualTo(new Change.Replace(BOB, NEXT, new Keep(null, Set.of("directive greeter"), true)));
@@ -144,6 +144,16 @@ class CharterCommandsTest {
         run("network", "charter", "add", "bob");
         assertThat(proposed()).isEqualTo(new Change.Add("bob", BOB));
         assertThat(run("network", "charter", "add", "eve").err()).contains("no member eve");
+    }
+
+    @Test
+    void an_operator_is_renamed_and_a_dry_run_signs_nothing() {
+        assertThat(run("network", "charter", "rename", "bob", "oak", "--dry-run")
+                        .exit())
+                .isZero();
+        assertThat(asked).isEmpty();
+        run("network", "charter", "rename", "bob", "oak");
+        assertThat(proposed()).isEqualTo(new Change.Rename(BOB, "oak"));
     }
 
     @Test
@@ -170,7 +180,7 @@ class CharterCommandsTest {
         office.put("checkCode", a -> a.getFirst().equals("abandon one"));
         assertThat(run("network", "charter", "check-code", "--code", codes.toString())
                         .err())
-                .contains("none of the present charter's");
+                .contains("does not belong to the current charter");
     }
 
     @Test
@@ -184,7 +194,7 @@ class CharterCommandsTest {
         });
         assertThat(run("network", "charter", "new-codes").err()).contains("--recovery-file");
         Answer done = run("network", "charter", "new-codes", "1", "--recovery-file", file.toString());
-        assertThat(done.out()).contains("holds now", "keep them off this machine");
+        assertThat(done.out()).contains("is in effect", "keep them off this host");
         assertThat(asked).containsExactly(new Change.Recovery(List.of(NEXT)), List.of("fresh words"));
         assertThat(Files.getPosixFilePermissions(file)).hasSize(2);
         // What is there is never written over.
@@ -226,13 +236,13 @@ class CharterCommandsTest {
         office.put("undoes", a -> List.of("cd".repeat(32)));
         office.put("sign", a -> new Proposal(charter(), List.of(SELF, BOB), 0));
         assertThat(run("network", "charter", "sign", HASH.substring(0, 8)).out())
-                .contains("signed cdcdcdcdcdcd for the same charter", "undoes it there", "holds now");
+                .contains("already signed cdcdcdcdcdcd", "undoes it there", "is in effect");
     }
 
     @Test
     void what_cannot_be_done_is_told_with_what_can() {
         assertThat(run("network", "charter", "dissolve"))
-                .matches(a -> a.exit() != 0 && a.err().contains("A charter cannot be dissolve"));
+                .matches(a -> a.exit() != 0 && a.err().contains("Unknown subcommand \"dissolve\""));
         assertThat(shell.command("charter").usesKey()).isTrue();
         assertThat(asked).isEmpty();
     }

@@ -67,7 +67,7 @@ class StatementCommandsTest {
 
     @Test
     void one_thing_is_endorsed_or_all_that_somebody_signed_but_certificates() {
-        assertThat(run("network", "endorse", "directive", "other").out()).contains("holds now");
+        assertThat(run("network", "endorse", "directive", "other").out()).contains("is in effect");
         assertThat(run("network", "endorse", "--signed-by", BOB.toString()).out())
                 .contains("1 statements");
         assertThat(endorsed).containsExactly("directive other", "directive a");
