@@ -308,7 +308,11 @@ public final class TarReader {
 
     private void skipRest() throws IOException {
         try {
-            in.skipNBytes(left + padding);
+            in.skipNBytes(left);
+            // `umoci insert` ends an archive right after the last file's content. Docker accepts that.
+            if (padding > 0 && in.read() >= 0) {
+                in.skipNBytes(padding - 1);
+            }
         } catch (EOFException e) {
             throw new TarException("The archive is cut off.", e);
         }

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -126,6 +127,16 @@ class TarSourceTest {
         refused(
                 new TarMaker().entry('0', "a", "", content, 0644, header -> TarMaker.put(header, 124, "00000000001")),
                 "damaged header");
+    }
+
+    @Test
+    void an_archive_may_end_right_after_the_content_of_its_last_file() throws Exception {
+        byte[] whole = new TarMaker().file("a", "hello").bytes();
+        int end = 512 + "hello".length();
+        assertThat(add(Arrays.copyOf(whole, end), ALL).cid())
+                .isEqualTo(add(whole, ALL).cid());
+        assertThatThrownBy(() -> add(Arrays.copyOf(whole, end - 1), ALL)).hasMessageContaining("cut off");
+        assertThatThrownBy(() -> add(Arrays.copyOf(whole, end + 1), ALL)).hasMessageContaining("cut off");
     }
 
     @Test
