@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
@@ -38,6 +39,14 @@ public interface NetworkIdentity {
             throw new IdentityException(IdentityException.Kind.INVALID, "This provider supports threshold 1 only.");
         }
         return init(name, recovery);
+    }
+
+    /// As [#init(String, boolean, int)], with a name for this node in place of `founder`.
+    ///
+    /// @param threshold empty for the rules of [#init(String, boolean)]
+    default Founding init(String name, boolean recovery, OptionalInt threshold, String founder)
+            throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot name the founder.");
     }
 
     /// Creates a network without recovery codes, because it cannot return any.

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mycelium.files.AtomicFiles;
@@ -261,13 +262,22 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     @Override
-    public synchronized Founding init(String name, boolean recovery) throws IdentityException {
+    public Founding init(String name, boolean recovery) throws IdentityException {
+        return init(name, recovery, OptionalInt.empty(), NewNetwork.FOUNDER);
+    }
+
+    @Override
+    public Founding init(String name, boolean recovery, int threshold) throws IdentityException {
+        return init(name, recovery, OptionalInt.of(threshold), NewNetwork.FOUNDER);
+    }
+
+    private Founding create(String name, boolean recovery, String founder) throws IdentityException {
         checkFree();
         try {
-            NewNetwork founded = NewNetwork.make(name, Key.of(envelopes.self()), clock.instant(), recovery);
+            NewNetwork founded = NewNetwork.make(name, founder, Key.of(envelopes.self()), clock.instant(), recovery);
             AtomicFiles.createFolders(folder);
             AtomicFiles.writePrivate(folder.resolve(Membership.GENESIS), founded.genesis());
-            found(name);
+            found(name, founder);
             return new Founding(membership.network(), founded.codes());
         } catch (IllegalArgumentException e) {
             throw new IdentityException(Kind.INVALID, e.getMessage() + ".", e);
@@ -277,14 +287,18 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     @Override
-    public synchronized Founding init(String name, boolean recovery, int threshold) throws IdentityException {
+    public synchronized Founding init(String name, boolean recovery, OptionalInt threshold, String founder)
+            throws IdentityException {
+        if (threshold.isEmpty()) {
+            return create(name, recovery, founder);
+        }
         byte[] body;
         try {
-            body = RequestedThreshold.body(threshold);
+            body = RequestedThreshold.body(threshold.getAsInt());
         } catch (IllegalArgumentException e) {
             throw new IdentityException(Kind.INVALID, e.getMessage() + ".", e);
         }
-        Founding founding = init(name, recovery);
+        Founding founding = create(name, recovery, founder);
         try {
             membership
                     .statements()
@@ -298,11 +312,11 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     /// Whole or not at all: a network whose codes nobody has seen could never be amended.
-    private void found(String name) throws IOException, IdentityException {
+    private void found(String name, String founder) throws IOException, IdentityException {
         boolean done = false;
         try {
             begin();
-            membership.certifyFounder(NewNetwork.FOUNDER);
+            membership.certifyFounder(founder);
             membership
                     .audit()
                     .append(

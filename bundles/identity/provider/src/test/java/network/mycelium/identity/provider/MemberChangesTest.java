@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import network.mycelium.identity.Charters.Change;
 import network.mycelium.identity.Member;
 import network.mycelium.libp2p.PeerId;
@@ -79,5 +80,16 @@ class MemberChangesTest extends TestNodes {
         founder.identity.relabel(peer, Map.of("zone", "c"));
 
         assertThat(founder.identity.named("elm").labels()).isEqualTo(Map.of("zone", "c"));
+    }
+
+    @Test
+    void the_founder_chooses_its_name() throws Exception {
+        TestNode node = node("first");
+        assertThatThrownBy(() -> node.identity.init("home", true, OptionalInt.empty(), " "))
+                .hasMessageContaining("name");
+
+        node.identity.init("home", true, OptionalInt.of(2), "oak");
+
+        assertThat(node.identity.members()).extracting(Member::name).containsExactly("oak");
     }
 }

@@ -16,11 +16,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Invitation;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.core.document.Charter;
+import network.mycelium.identity.provider.membership.NewNetwork;
 import network.mycelium.identity.provider.seed.SeedLocation;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.Host;
@@ -62,6 +64,10 @@ public final class SetupCommands implements CommandGroup {
                 .details(
                         "This also creates two recovery codes. A charter change requires two of three keys: this node's and those of the codes.")
                 .argument("[NAME]", "Name of the network")
+                .option(
+                        "--name NAME",
+                        parsedBy(SetupCommands::memberName).orElse(NewNetwork.FOUNDER),
+                        "Name of this node")
                 .option("--network-name NAME", "Name of the network, in place of the argument")
                 .option(
                         "--recovery-file FILE",
@@ -74,7 +80,7 @@ public final class SetupCommands implements CommandGroup {
                         "Number of operators who must sign a directive or an order")
                 .usesKey()
                 .localOnly()
-                .example("home --recovery-file codes.txt")
+                .example("home --name oak --recovery-file codes.txt")
                 .runs(this::init);
         Command invite = NetworkArguments.withTerms(
                         Command.named("invite", "Create a ticket with which new nodes join"))
@@ -124,6 +130,14 @@ public final class SetupCommands implements CommandGroup {
                 .topic("Setup");
     }
 
+    /// Checked before the file for the recovery codes is created.
+    private static String memberName(String name) {
+        MemberNames.objection(name).ifPresent(objection -> {
+            throw new IllegalArgumentException(objection + ".");
+        });
+        return name;
+    }
+
     private static CommandBuilder contacting(String name, String summary) {
         return Command.named(name, summary)
                 .argument("GENESIS-FILE", PATH, "The file that `network genesis` wrote")
@@ -146,8 +160,8 @@ public final class SetupCommands implements CommandGroup {
         int threshold = arguments.number("--threshold");
         // The file comes first, so that a mistyped path cannot lose the codes.
         Path codes = file.isEmpty() ? null : NetworkArguments.ownersFile(arguments.path(file));
-        NetworkIdentity.Founding founding =
-                arguments.has("--threshold") ? identity.init(name, recovery, threshold) : identity.init(name, recovery);
+        OptionalInt requested = arguments.has("--threshold") ? OptionalInt.of(threshold) : OptionalInt.empty();
+        NetworkIdentity.Founding founding = identity.init(name, recovery, requested, arguments.text("--name"));
         Map<String, Object> values = describe(founding.network());
         if (threshold > 1) {
             values.put(

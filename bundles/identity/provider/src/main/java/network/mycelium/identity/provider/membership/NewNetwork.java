@@ -19,14 +19,21 @@ import network.mycelium.identity.provider.view.MemberNames;
 ///
 /// @param codes recovery codes, as words
 public record NewNetwork(byte[] genesis, List<String> codes) {
-    /// The founder's name, until it has another.
+    /// The founder's default name.
     public static final String FOUNDER = "founder";
 
     private static final int CODES = 2;
     private static final int NONCE = 16;
 
-    /// @throws IllegalArgumentException if a network cannot be called that
     public static NewNetwork make(String name, Key founder, Instant now, boolean recovery) {
+        return make(name, FOUNDER, founder, now, recovery);
+    }
+
+    /// @throws IllegalArgumentException if a name is invalid
+    public static NewNetwork make(String name, String founderName, Key founder, Instant now, boolean recovery) {
+        MemberNames.objection(founderName).ifPresent(objection -> {
+            throw new IllegalArgumentException(objection);
+        });
         if (name.isBlank() || !MemberNames.isPrintable(name)) {
             throw new IllegalArgumentException("A network's name is made of printable characters");
         }
@@ -39,7 +46,7 @@ public record NewNetwork(byte[] genesis, List<String> codes) {
         }
         byte[] nonce = new byte[NONCE];
         new SecureRandom().nextBytes(nonce);
-        Charter charter = charter(List.of(new Operator(FOUNDER, founder, 0)), keys, 1, now.toEpochMilli());
+        Charter charter = charter(List.of(new Operator(founderName, founder, 0)), keys, 1, now.toEpochMilli());
         var genesis = new Genesis(name, now.toEpochMilli(), Document.charter(charter.toBytes()), nonce);
         return new NewNetwork(Document.genesis(genesis.toBytes()).bytes(), codes);
     }
