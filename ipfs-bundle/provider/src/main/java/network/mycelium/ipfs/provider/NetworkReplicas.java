@@ -24,7 +24,7 @@ import network.mycelium.ipfs.replication.Explanation;
 import network.mycelium.ipfs.replication.PinStatus;
 import network.mycelium.ipfs.replication.Replication;
 import network.mycelium.ipfs.replication.Replication.Settings;
-import network.mycelium.ipfs.replication.members.NetworkSurroundings;
+import network.mycelium.ipfs.replication.members.NetworkClusterView;
 import network.mycelium.ipfs.replication.placement.Layout;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
 import network.mycelium.ipfs.replication.placement.StorageClass;
@@ -94,7 +94,7 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
                 stores.log(LIST, new Log.Options(64 << 20)),
                 node.store(),
                 node.exchange(),
-                new NetworkSurroundings(host.id(), identity, presence, statements, () -> Optional.ofNullable(trust)),
+                new NetworkClusterView(host.id(), identity, presence, statements, () -> Optional.ofNullable(trust)),
                 settings);
         this.pins = node.listen(replication::pinned);
     }

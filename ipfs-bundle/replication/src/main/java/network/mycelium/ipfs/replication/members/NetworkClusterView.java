@@ -26,8 +26,8 @@ import network.mycelium.trust.Trust;
 /// A member is trusted as far as the component `trust` says, to the next tenth: classes are tenths apart, and one
 /// restart of a node must not move all its replicas. Without that component its access counts: an operator 0.9,
 /// standard access 0.7, limited 0.5, read-only 0.1. With it, this node trusts itself.
-public final class NetworkSurroundings implements ClusterView {
-    private static final Logger LOG = System.getLogger(NetworkSurroundings.class.getName());
+public final class NetworkClusterView implements ClusterView {
+    private static final Logger LOG = System.getLogger(NetworkClusterView.class.getName());
     /// The label that says where a node is.
     static final String REGION = "region";
 
@@ -43,7 +43,7 @@ public final class NetworkSurroundings implements ClusterView {
     private record Rules(long changes, Map<Cid, PlacementRule> all) {}
 
     /// @param trust empty while the component is not loaded
-    public NetworkSurroundings(
+    public NetworkClusterView(
             PeerId self,
             NetworkIdentity identity,
             Presence presence,
