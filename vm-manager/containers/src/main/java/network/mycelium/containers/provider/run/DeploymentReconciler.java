@@ -19,14 +19,12 @@ import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.support.rate.Backoff;
 
-/// One deployment on this node: a thread that makes what runs what should run. Two containers of it are there while one
-/// takes the other's place.
+/// Reconciles one deployment on this node, on its own thread. During an update it runs two containers.
 final class DeploymentReconciler {
     private static final Logger LOG = System.getLogger(DeploymentReconciler.class.getName());
     /// Others hear within that time that a container is not to be used any more.
     private static final Duration DRAIN = Duration.ofSeconds(3);
-    /// The same while another serves already: nobody waits for the end of the old one, so that a node which hears late
-    /// loses no request.
+    /// The drain time once a successor is ready. It is longer, so that a node that is notified late loses no request.
     private static final Duration REPLACED = Duration.ofSeconds(10);
     /// How often it is looked at when nobody tells anything; what happens to containers is told.
     private static final Duration LOOK = Duration.ofSeconds(5);
@@ -47,10 +45,10 @@ final class DeploymentReconciler {
     private boolean ending;
     private boolean news = true;
     private boolean stale;
-    private boolean held;
     private boolean ended;
     private Thread waiting;
 
+    private volatile boolean held;
     private volatile Health health;
     private int failures;
     private long retry = System.nanoTime();
@@ -232,7 +230,7 @@ final class DeploymentReconciler {
                 .findFirst()
                 .orElse(null);
         if (current == null) {
-            if (isHeld()) {
+            if (held) {
                 health = new Health(State.FAILED, "stopped by an operator; `container restart` starts it", document);
                 return LOOK;
             }
@@ -246,10 +244,6 @@ final class DeploymentReconciler {
         boolean is = stale;
         stale = false;
         return is;
-    }
-
-    private synchronized boolean isHeld() {
-        return held;
     }
 
     private void withdraw(List<Running> which, Duration drain) {
