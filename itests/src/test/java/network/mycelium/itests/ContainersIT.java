@@ -170,9 +170,12 @@ class ContainersIT {
                 .contains("kept");
         // Who follows them looks for new containers now and then; with the deployment the logs go, too.
         await().atMost(SOON).untilAsserted(() -> assertThat(seen).content().contains("hello from 1", "hello from 2"));
+        NodeProcess holder = network.nodes.get(network.holders("app").getFirst());
         network.undeploy("app");
         assertThat(follower.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(follower.exitValue()).isZero();
+        // The volume outlives the deployment, and keeps the component loaded on its node.
+        holder.send("volume", "remove", "app_state", "--yes").ok();
     }
 
     private static Process follow(String name, Path output) throws IOException {
