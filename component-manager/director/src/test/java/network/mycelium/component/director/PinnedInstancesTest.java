@@ -143,6 +143,25 @@ class PinnedInstancesTest {
     }
 
     @Test
+    void without_a_record_nothing_starts_empty_while_the_node_with_the_data_boots() {
+        Node holder = network.nodes.get(2);
+        holder.kill();
+        holder.workload.inherit(Set.of("kept"), 1_000);
+        network.seconds(10);
+        network.direct(StatefulNetwork.instance("db", 1, 1, 200, Map.of(), Once.NO));
+        network.seconds(10);
+        holder.booting = true;
+        holder.boot();
+        network.seconds(20);
+        assertThat(network.serving()).isEmpty();
+        assertThat(network.nodes).anyMatch(node -> node.workload.problem.endsWith("listed its data yet: node2"));
+        holder.booting = false;
+        network.seconds(20);
+        assertThat(network.serving()).containsExactly(holder);
+        assertThat(holder.workload.data).containsExactly("kept");
+    }
+
+    @Test
     void a_replica_that_never_started_leaves_a_node_in_maintenance() {
         network.deploy(1);
         Node home = network.node(network.directive().state().homes().getFirst().peer());

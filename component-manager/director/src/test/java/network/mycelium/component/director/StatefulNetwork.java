@@ -71,6 +71,8 @@ final class StatefulNetwork {
         Map<String, Terms> terms = new TreeMap<>();
         Optional<List<Remaining>> undrained = Optional.empty();
         boolean alive;
+        /// Reachable, while its director has not started.
+        boolean booting;
         boolean maintained;
         boolean revoked;
         int side;
@@ -108,6 +110,9 @@ final class StatefulNetwork {
         }
 
         private LiveMember beat() {
+            if (booting) {
+                return new LiveMember(peer, member, NodeState.UNKNOWN, Set.of(), false, now);
+            }
             List<Running> running = terms.values().stream()
                     .map(one -> new Running(
                             one.component(),
@@ -120,6 +125,9 @@ final class StatefulNetwork {
         }
 
         private void step() throws IOException {
+            if (booting) {
+                return;
+            }
             if (isInMajority()) {
                 known = directives;
             }

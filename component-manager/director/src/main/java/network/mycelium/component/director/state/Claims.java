@@ -23,12 +23,14 @@ final class Claims {
     /// all must be reachable. Nodes that serve come first, then those with the newest copies.
     ///
     /// @param absent names of the members that may run instances and are unreachable
-    static Optional<String> objection(String key, Pin pin, NetworkView network, List<String> absent) {
+    /// @param pending names of the reachable ones that have not reported what they store
+    static Optional<String> objection(
+            String key, Pin pin, NetworkView network, List<String> absent, List<String> pending) {
         if (!absent.isEmpty()) {
-            return Optional.of("no node is recorded as having its data, which may be on an unreachable node: %s%s"
-                    .formatted(
-                            String.join(", ", absent.subList(0, Math.min(NAMED, absent.size()))),
-                            absent.size() > NAMED ? " and %d more".formatted(absent.size() - NAMED) : ""));
+            return mayBeOn("an unreachable node", absent);
+        }
+        if (!pending.isEmpty()) {
+            return mayBeOn("a node that has not listed its data yet", pending);
         }
         Set<String> candidates = new TreeSet<>(pin.copies().keySet());
         candidates.add(network.self());
@@ -45,6 +47,14 @@ final class Claims {
                 ? Optional.empty()
                 : Optional.of(
                         "its data is on " + first.stream().map(network.name()).collect(Collectors.joining(", ")));
+    }
+
+    private static Optional<String> mayBeOn(String kind, List<String> names) {
+        return Optional.of("no node is recorded as having its data, which may be on %s: %s%s"
+                .formatted(
+                        kind,
+                        String.join(", ", names.subList(0, Math.min(NAMED, names.size()))),
+                        names.size() > NAMED ? " and %d more".formatted(names.size() - NAMED) : ""));
     }
 
     /// The replica that this node claims. Older versions number replicas by the order of their nodes' peer ids.

@@ -30,6 +30,7 @@ public final class Ownership {
     private final OwnInventory inventory;
     private final Supplier<? extends Collection<StateHolder>> holders;
     private final String self;
+    private final InventoryReports reports = new InventoryReports();
     private Map<String, Directive> directives = Map.of();
     private List<String> absent = List.of();
     /// Null before the first look, as is `inherited`.
@@ -58,6 +59,7 @@ public final class Ownership {
             inherited = new HashSet<>(held);
         }
         inventory.update(now, directives, holders.get());
+        reports.observe(now, ledger.digest());
         if (!now.settled()) {
             return;
         }
@@ -163,7 +165,11 @@ public final class Ownership {
 
     private Optional<String> objection(Directive directive, Pin pin) {
         boolean ranHere = inherited.contains(directive.key()) && pin.copies().containsKey(self);
-        return ranHere ? Optional.empty() : Claims.objection(directive.key(), pin, network, absent);
+        if (ranHere) {
+            return Optional.empty();
+        }
+        List<String> pending = reports.pending(directive.component(), network, ledger.view());
+        return Claims.objection(directive.key(), pin, network, absent, pending);
     }
 
     /// Of two nodes that claim the same replica, the one that wrote last wins.
