@@ -97,6 +97,36 @@ class ReadinessIT {
     }
 
     @Test
+    void a_component_that_uses_the_manager_is_restored_without_a_failure() throws Exception {
+        TestBundle user = TestNetwork.weather("1.0.0")
+                .add("Service-Component", "OSGI-INF/user.xml")
+                .file("OSGI-INF/user.xml", TestBundle.text("""
+                        <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.3.0" name="user" immediate="true">
+                          <implementation class="test.User"/>
+                          <reference name="manager" interface="network.mycelium.component.ComponentManager"/>
+                        </scr:component>"""))
+                .source("test.User", """
+                        package test;
+                        import org.osgi.service.component.ComponentContext;
+                        public class User {
+                            public void activate(ComponentContext context) {
+                                java.util.Objects.requireNonNull(context.locateService("manager"));
+                            }
+                        }""")
+                .add("Import-Package", "org.osgi.service.component");
+        try (var node = NodeProcess.start(temp.resolve("home"))) {
+            node.use(user.write(temp), temp.resolve("repository"));
+            node.send("component", "load", "weather").ok();
+            node.terminate();
+        }
+        try (var node = NodeProcess.start(temp.resolve("home"))) {
+            awaitState(node, "ACTIVE");
+            assertThat(node.send("component", "history").ok().out()).doesNotContainIgnoringCase("failed");
+            assertThat(node.send("node", "log").ok().out()).doesNotContain("Could not obtain lock");
+        }
+    }
+
+    @Test
     void failures_and_missing_services_show_everywhere_and_heal() throws Exception {
         try (var node = NodeProcess.start(temp.resolve("home"))) {
             node.use(weather("1.0.0", "blue").write(temp), temp.resolve("repository"));

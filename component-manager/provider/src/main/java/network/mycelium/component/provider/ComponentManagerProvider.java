@@ -42,9 +42,11 @@ import network.mycelium.component.provider.state.NodeSet.Rejected;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
+import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleListener;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,9 +60,13 @@ import org.osgi.service.metatype.annotations.Designate;
 /// The manager: makes leases, plans and changes of it what [Changes] does one at a time, and has [Supervisor] look
 /// after what runs.
 @Component(
-        service = {ComponentManager.class, DirectedComponents.class},
+        service = {},
         immediate = true,
         configurationPid = ManagerConfig.PID)
+@Capability(
+        namespace = "osgi.service",
+        attribute = "objectClass:List<String>=\"network.mycelium.component.ComponentManager,"
+                + "network.mycelium.component.DirectedComponents\"")
 @Designate(ocd = ManagerConfig.class)
 public final class ComponentManagerProvider implements ComponentManager, DirectedComponents {
     private static final Logger LOG = System.getLogger(ComponentManagerProvider.class.getName());
@@ -85,6 +91,8 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     /// The last plan made, so that running it does not work it out again. An unload is: leases may have come
     /// since.
     private volatile Draft lastDraft;
+
+    private ServiceRegistration<?> registration;
 
     @Activate
     public ComponentManagerProvider(
@@ -135,6 +143,10 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     void activate() {
         context.addBundleListener(stopped);
         bundled.activate(context);
+        // SCR would register before the constructor restores the components. One that uses the manager would then wait
+        // for that constructor, which waits for it.
+        registration = context.registerService(
+                new String[] {ComponentManager.class.getName(), DirectedComponents.class.getName()}, this, null);
         supervisor.start();
     }
 
@@ -170,6 +182,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
 
     @Deactivate
     void deactivate() {
+        registration.unregister();
         context.removeBundleListener(stopped);
         asked.shutdownNow();
         bundled.deactivate();
