@@ -19,7 +19,6 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.testing.Seeds;
 
 /// A validator with a real key that proposes nothing, and in each view votes for two blocks, to give the view up and to
 /// finalise it.
@@ -30,7 +29,8 @@ final class Liar {
     private final Validators validators;
     private final Signatures signatures;
     private final List<Outbox> others;
-    private final Random random = new Random(Seeds.first());
+    /// Not from `Seeds`, which prints to the stream that this process answers on.
+    private final Random random = new Random(1);
     private final Set<Long> views = ConcurrentHashMap.newKeySet();
 
     /// @param peers all validators, in the order of their places
