@@ -94,9 +94,12 @@ class ContainerVolumesIT {
         network.deploy("--file", file.toString());
         int holder = network.holders("db").getFirst();
         assertThat(in("echo kept >/data/file; hostname")).isEqualTo("db-1");
-        // An archive that was begun before has none of it; those after that have all. Nobody else may have the last
-        // one.
-        savedAtTheEnd(holder, savedAtTheEnd(holder, savedAfter("unsaved")));
+        // An archive that was begun before has none of it; those after that have all.
+        String kept = savedAtTheEnd(holder, savedAtTheEnd(holder, savedAfter("unsaved")))
+                .split(" ", 2)[0];
+        await().atMost(LONGEST)
+                .until(() -> rows(network.nodes.getFirst(), "ipfs", "replicas").stream()
+                        .anyMatch(row -> row.getString("cid").equals(kept) && row.getInt("kept") > 1));
         network.nodes.get(holder).kill();
         await().atMost(LONGEST)
                 .until(() -> network.holders("db").stream().noneMatch(List.of(0, holder)::contains)

@@ -115,6 +115,8 @@ public final class VolumeStore {
         String features = encrypted ? "encrypt" : "^encrypt";
         Tool.run(List.of("mkfs.ext4", "-q", "-F", "-m", "0", "-O", features, next.toString()));
         Files.move(next, image, StandardCopyOption.ATOMIC_MOVE);
+        // A container's fsync reaches the file's content, but not its name.
+        Tool.run(List.of("sync", image.getParent().toString(), folder.toString()));
         changes.incrementAndGet();
     }
 
@@ -163,6 +165,7 @@ public final class VolumeStore {
             remove(name);
         }
         Files.move(folder.resolve(by), folder.resolve(name));
+        Tool.run(List.of("sync", folder.toString()));
         changes.incrementAndGet();
     }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
@@ -13,6 +14,7 @@ import network.mycelium.containers.provider.volume.Volumes.End;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 
@@ -22,6 +24,7 @@ import network.mycelium.spores.CoordinationException;
 ///
 /// @param node this one: its peer id, and its name after a space
 /// @param contents gives null while the component ipfs is not there; `coordination` alike
+/// @param isCopied whether another reachable member stores an archive
 /// @param interval between two times that it is saved
 /// @param last takes the newest archive when its container has ended, by its name
 /// @param savers takes the saver while its container runs, by its name
@@ -29,6 +32,7 @@ record NetworkVolume(
         String node,
         Supplier<ContentStore> contents,
         Supplier<Coordination> coordination,
+        Predicate<Cid> isCopied,
         VolumeStore store,
         Supplier<Duration> interval,
         Map<String, String> last,
@@ -52,11 +56,11 @@ record NetworkVolume(
                 if (runs) {
                     throw new IOException("another node has gone on with the volume " + name);
                 }
-                var restorer = new Restorer(name, key, store, storage);
+                var restorer = new Restorer(name, key, store, storage, isCopied);
                 claim.begin(restorer.restore(data, archives, claim.passedOver()));
             }
             store.markCache(name, true);
-            var saver = new VolumeSaver(name, data, key, store, storage, claim);
+            var saver = new VolumeSaver(name, data, key, store, storage, claim, isCopied);
             saver.begin(interval);
             last.remove(name);
             savers.put(name, saver);
@@ -75,14 +79,11 @@ record NetworkVolume(
     private void end(VolumeSaver saver, VolumeClaim claim) throws IOException {
         try {
             saver.end();
-        } catch (IOException e) {
-            // A node that stops may have stopped its storage already. Others then continue with the last save.
-            if (contents.get() != null) {
-                try {
-                    claim.unsaved(node);
-                } catch (IOException again) {
-                    e.addSuppressed(again);
-                }
+        } catch (IOException | RuntimeException e) {
+            try {
+                claim.unsaved(node);
+            } catch (IOException again) {
+                e.addSuppressed(again);
             }
             throw e;
         }

@@ -40,6 +40,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
 
     private static final Logger LOG = System.getLogger(PinnedVolumes.class.getName());
     private static final Duration FRESH = Duration.ofSeconds(3);
+    /// For another node to fetch a save of a network volume.
+    private static final Duration COPY_TIMEOUT = Duration.ofMinutes(2);
     /// A volume is nearly full when its files leave less than this part of its capacity.
     private static final int FULL_PART = 10;
 
@@ -209,6 +211,11 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                 .forEach((name, why) -> problems.add(new Problem(
                         "the latest writes to %s are on this node only: %s".formatted(name, why),
                         "free disk space for `ipfs`, or make the volume smaller")));
+        volumes.uncopied(COPY_TIMEOUT).stream()
+                .filter(name -> director.nodes().size() > 1)
+                .forEach(name -> problems.add(new Problem(
+                        "the latest saves of %s are on this node only, and a failover would lose them".formatted(name),
+                        "see `ipfs replicas`; other nodes need the component ipfs, and space")));
         List<StateCopy> copies = list();
         copies.stream()
                 .filter(one -> one.use() != Use.RETAINED && isFull(one))

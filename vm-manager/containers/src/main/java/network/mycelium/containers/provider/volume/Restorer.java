@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.volume;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import network.mycelium.containers.volumes.Archive;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.ipfs.ContentStore;
@@ -18,7 +20,9 @@ import network.mycelium.libp2p.multiformats.Cid;
 /// is whole, and never if it is nowhere else.
 ///
 /// @param name of a volume that is open in the store
-record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<ContentStore> contents) {
+/// @param isCopied whether another reachable member stores an archive
+record Restorer(
+        String name, Optional<byte[]> key, VolumeStore store, Needed<ContentStore> contents, Predicate<Cid> isCopied) {
     private static final Logger LOG = System.getLogger(Restorer.class.getName());
     /// No document can name a volume so.
     private static final String NEXT = "~next";
@@ -36,13 +40,23 @@ record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<Con
             if (known.contains(cid)) {
                 return cid;
             }
+            ContentStore storage = contents.get();
             try {
-                fetch(cid, known);
+                // Whoever saved it may be gone soon.
+                storage.pin(Cid.parse(cid));
             } catch (IOException e) {
+                if (e instanceof InterruptedIOException
+                        || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                if (isCopied.test(Cid.parse(cid))) {
+                    throw unusable(cid, e);
+                }
                 LOG.log(Level.WARNING, "{0} cannot begin with {1}: {2}", name, cid, e.getMessage());
                 last = e;
                 continue;
             }
+            unpack(cid, known);
             replace(data, known.stream().anyMatch(passedOver::contains));
             forget(known);
             new OwnArchives(data).known(Set.of(cid));
@@ -51,7 +65,15 @@ record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<Con
         throw last;
     }
 
-    private void fetch(String cid, Set<String> known) throws IOException {
+    /// The fault is this node's, so an older archive must not take the place of this one.
+    private ElsewhereException unusable(String cid, IOException cause) {
+        var failure = new ElsewhereException("This node cannot load the last save of the volume %s (%s): %s"
+                .formatted(name, cid, cause.getMessage()));
+        failure.initCause(cause);
+        return failure;
+    }
+
+    private void unpack(String cid, Set<String> known) throws IOException {
         String next = name + NEXT;
         if (store.names().contains(next)) {
             // A process that was killed may have left it mounted.
@@ -62,10 +84,10 @@ record Restorer(String name, Optional<byte[]> key, VolumeStore store, Needed<Con
         Path data = store.open(next, key);
         boolean done = false;
         try {
-            // Whoever saved it may be gone soon.
-            contents.get().pin(Cid.parse(cid));
             try (InputStream archive = contents.get().open("/ipfs/" + cid)) {
                 Archive.into(data, archive, key);
+            } catch (IOException e) {
+                throw Thread.currentThread().isInterrupted() ? e : unusable(cid, e);
             }
             var own = new OwnArchives(data);
             Set<String> all = new LinkedHashSet<>(known);

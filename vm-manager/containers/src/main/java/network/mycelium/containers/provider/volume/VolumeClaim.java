@@ -30,6 +30,8 @@ final class VolumeClaim implements AutoCloseable {
 
     /// Begins what is said of a volume while nothing of it was saved. Its holder follows: a peer id, and a name.
     private static final String UNSAVED = "unsaved ";
+    /// Follows the holder if there is a save without its last writes. The CID of that save follows.
+    private static final String AFTER = " after ";
     /// Begins an archive that the next holder could not get, and so went on without.
     private static final String PASSED = "!";
 
@@ -41,6 +43,8 @@ final class VolumeClaim implements AutoCloseable {
     private long revision;
     private List<String> contents;
     private List<String> passedOver = List.of();
+    /// The newest archive of a volume that is marked as unsaved.
+    private Optional<String> lastSave = Optional.empty();
     /// What was told last without an answer: it may stand there.
     private Optional<String> unsure = Optional.empty();
 
@@ -60,7 +64,9 @@ final class VolumeClaim implements AutoCloseable {
             revision = known.map(KeyValue::modified).orElse(0L);
             String text = known.map(KeyValue::text).orElse("");
             if (text.startsWith(UNSAVED)) {
-                throwIfElsewhere(text.substring(UNSAVED.length()), node);
+                String[] parts = text.substring(UNSAVED.length()).split(AFTER, 2);
+                lastSave = Stream.of(parts).skip(1).findFirst();
+                throwIfElsewhere(parts[0], node);
             }
             List<String> archives = text.isEmpty() || text.startsWith(UNSAVED) ? List.of() : List.of(text.split(" "));
             contents = archives.stream().filter(cid -> !cid.startsWith(PASSED)).toList();
@@ -79,6 +85,11 @@ final class VolumeClaim implements AutoCloseable {
     private void throwIfElsewhere(String holder, String node) throws ElsewhereException {
         String[] words = holder.split(" ", 2);
         if (!words[0].equals(node.split(" ", 2)[0])) {
+            if (lastSave.isPresent()) {
+                throw new ElsewhereException(("The last writes to the volume %s are on the node %s, which could not"
+                                + " save them. If that node is gone for good, `spore put %s %s` continues without them")
+                        .formatted(name, words[words.length - 1], KEYS + name, lastSave.get()));
+            }
             throw new ElsewhereException(
                     "All that was written to the volume %s is on the node %s, which has not saved it yet. It goes on there when that node is back; if it never comes back, `spore delete %s` has the volume begin empty"
                             .formatted(name, words[words.length - 1], KEYS + name));
@@ -129,7 +140,13 @@ final class VolumeClaim implements AutoCloseable {
 
     /// Tells all nodes that what is written from now on is on this one alone.
     void unsaved(String node) throws IOException {
-        tell(UNSAVED + node);
+        tell(UNSAVED
+                + node
+                + contents.stream()
+                        .findFirst()
+                        .or(() -> lastSave)
+                        .map(AFTER::concat)
+                        .orElse(""));
     }
 
     private void tell(String text) throws IOException {

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.mycelium.containers.volumes.Archive;
 import network.mycelium.containers.volumes.TooLargeException;
@@ -30,24 +31,33 @@ final class VolumeSaver {
     private final Needed<ContentStore> contents;
     private final VolumeClaim claim;
     private final OwnArchives own;
+    private final Predicate<Cid> isCopied;
     private Thread thread;
     /// Why the last save failed; empty if it did not.
     private volatile String problem = "";
+    /// Null before the first save of this run.
+    private volatile Newest newest;
+
+    /// @param sinceNanos when the oldest save was made that is newer than all that other nodes have
+    private record Newest(Cid archive, long sinceNanos) {}
 
     /// @param data the volume's, open in the store
+    /// @param isCopied whether another reachable member stores an archive
     VolumeSaver(
             String name,
             Path data,
             Optional<byte[]> key,
             VolumeStore store,
             Needed<ContentStore> contents,
-            VolumeClaim claim) {
+            VolumeClaim claim,
+            Predicate<Cid> isCopied) {
         this.name = name;
         this.data = data;
         this.key = key;
         this.store = store;
         this.contents = contents;
         this.claim = claim;
+        this.isCopied = isCopied;
         this.own = new OwnArchives(data);
     }
 
@@ -97,6 +107,14 @@ final class VolumeSaver {
         return problem;
     }
 
+    /// Whether saves have been on this node alone for that long.
+    boolean isUncopied(Duration limit) {
+        Newest last = newest;
+        return last != null
+                && System.nanoTime() - last.sinceNanos() >= limit.toNanos()
+                && !isCopied.test(last.archive());
+    }
+
     /// Saves all of it: nobody writes to it any more.
     void end() throws IOException {
         thread.interrupt();
@@ -114,8 +132,8 @@ final class VolumeSaver {
         }
     }
 
-    /// Others are told of the archive before, too: nobody but this node may have the newest yet. The next holder drops
-    /// it.
+    /// Others are told of the archive before, too, and of the newest one that another node has: only that one would
+    /// survive this node. The next holder drops them.
     private void save(boolean ended) throws IOException {
         List<String> before = claim.contents();
         if (!before.isEmpty() && !own.hasChanged()) {
@@ -123,8 +141,19 @@ final class VolumeSaver {
         }
         own.begin();
         Set<String> now = new LinkedHashSet<>();
-        now.add(archive(ended));
+        String archive = archive(ended);
+        now.add(archive);
         before.stream().limit(1).forEach(now::add);
+        // If no copy is reachable now, the oldest archive is the one that had a copy last.
+        before.stream()
+                .filter(cid -> isCopied.test(Cid.parse(cid)))
+                .findFirst()
+                .or(() -> before.reversed().stream().findFirst())
+                .ifPresent(now::add);
+        Newest last = newest;
+        newest = new Newest(
+                Cid.parse(archive),
+                last == null || isCopied.test(last.archive()) ? System.nanoTime() : last.sinceNanos());
         Set<String> all = new LinkedHashSet<>(own.known());
         all.addAll(now);
         own.known(all);

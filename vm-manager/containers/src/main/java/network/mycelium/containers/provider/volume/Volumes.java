@@ -172,10 +172,25 @@ public final class Volumes {
                     yield folders.hold(contents, volume, held.ends);
                 }
                 var network = new NetworkVolume(
-                        node.get(), () -> contents, () -> coordination, store, () -> interval, last, savers);
+                        node.get(),
+                        () -> contents,
+                        () -> coordination,
+                        this::isCopied,
+                        store,
+                        () -> interval,
+                        last,
+                        savers);
                 yield network.hold(deployment, volume, VolumeKeys.key(deployment, volume, sealed), held.ends, runs);
             }
         };
+    }
+
+    private boolean isCopied(Cid archive) {
+        ContentCopies others = copies;
+        String self = node.get().split(" ", 2)[0];
+        return others != null
+                && others.find(archive).holders().stream()
+                        .anyMatch(peer -> !peer.toString().equals(self));
     }
 
     /// Says so if it is the machine that cannot encrypt, rather than which of its programs failed.
@@ -221,6 +236,7 @@ public final class Volumes {
             } catch (IOException e) {
                 LOG.log(Level.WARNING, "What was written last to {0} is on this node alone: {1}", name, e.getMessage());
             }
+            last.remove(name, cid);
         });
     }
 
@@ -234,6 +250,15 @@ public final class Volumes {
         savers.forEach((name, saver) -> problems.put(name, saver.problem()));
         problems.values().removeIf(String::isEmpty);
         return problems;
+    }
+
+    /// Names of the network volumes whose saves have been on this node alone for that long.
+    List<String> uncopied(Duration limit) {
+        return savers.entrySet().stream()
+                .filter(each -> each.getValue().isUncopied(limit))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /// Something that ends the use of a volume.
