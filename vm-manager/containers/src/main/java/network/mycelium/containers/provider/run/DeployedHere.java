@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -52,6 +53,8 @@ final class DeployedHere {
     private Thread waiting;
 
     private volatile Health health;
+    /// When it was last seen without a reason to wait, by [System#nanoTime].
+    private volatile long progressed = System.nanoTime();
     private int failures;
     private long retry = System.nanoTime();
 
@@ -120,6 +123,18 @@ final class DeployedHere {
         return health;
     }
 
+    /// What it waits for, if it has been waiting to start for that long.
+    Optional<String> stalled(Duration limit) {
+        Health now = health;
+        return isWaiting(now) && System.nanoTime() - progressed >= limit.toNanos()
+                ? Optional.of(now.problem())
+                : Optional.empty();
+    }
+
+    private static boolean isWaiting(Health health) {
+        return health.state() == State.STARTING && !health.problem().isEmpty();
+    }
+
     List<Running> running() {
         return running;
     }
@@ -137,7 +152,11 @@ final class DeployedHere {
             adopt();
             while (true) {
                 String document = next();
+                boolean waited = isWaiting(health);
                 Duration pause = step(document);
+                if (!waited || !isWaiting(health)) {
+                    progressed = System.nanoTime();
+                }
                 changed.run();
                 if (!pause(pause)) {
                     return;

@@ -18,6 +18,7 @@ import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.StateBinding;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.machine.Endophytes;
@@ -32,6 +33,10 @@ import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.node.resources.Resources;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -48,10 +53,15 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     private static final Logger LOG = System.getLogger(Deployments.class.getName());
     /// After a restart of the node's process, what the network still wants here is claimed within that time.
     private static final long CLAIM_SECONDS = 60;
+    /// Longer than a failover takes.
+    private static final Duration STALLED = Duration.ofMinutes(1);
+
     private static final Duration END = Duration.ofSeconds(2);
     /// What was saved at the end is on this node alone at first, which may end, too.
     private static final Duration COPIES = Duration.ofSeconds(5);
 
+    private final BundleContext context;
+    private final SynchronousBundleListener stopListener = this::bundleChanged;
     private final Engine engine;
     private final Endophytes endophytes;
     private final Volumes volumes;
@@ -62,9 +72,12 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     private final Map<String, DeployedHere> all = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
+    /// Guarded by this.
+    private boolean nodeStops;
 
     @Activate
     public Deployments(
+            BundleContext context,
             @Reference Engine engine,
             @Reference Resources resources,
             @Reference Volumes volumes,
@@ -76,6 +89,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
             @Reference Endophytes endophytes,
             @Reference StableDirectory directory,
             @Reference Director director) {
+        this.context = context;
         this.engine = engine;
         this.endophytes = endophytes;
         this.volumes = volumes;
@@ -94,6 +108,25 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     @Activate
     public void activate() {
         Thread.ofVirtual().name("containers-left").start(this::watch);
+        context.addBundleListener(stopListener);
+    }
+
+    /// The last save of a network volume requires `ipfs` and `spores`, which may stop before this component does.
+    private void bundleChanged(BundleEvent event) {
+        if (event.getType() != BundleEvent.STOPPING || event.getBundle().getBundleId() != Constants.SYSTEM_BUNDLE_ID) {
+            return;
+        }
+        synchronized (this) {
+            nodeStops = true;
+        }
+        List<DeployedHere> saving = all.values().stream()
+                .filter(here -> here.running().stream()
+                        .flatMap(each -> each.deployment().volumes().stream())
+                        .anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
+                .toList();
+        if (!saving.isEmpty()) {
+            Unhurried.run("containers-save", () -> end(saving));
+        }
     }
 
     /// Passes on what happens to containers, and removes those that nobody wants here any more.
@@ -149,6 +182,9 @@ public final class Deployments implements InstanceHealth, LocalContainers {
 
     /// Runs it from now on, or runs it so from now on.
     synchronized void want(String instance, String document) {
+        if (nodeStops) {
+            return;
+        }
         endophytes.leaving(instance, false);
         DeployedHere here = all.get(instance);
         if (here == null || !here.want(document)) {
@@ -212,6 +248,13 @@ public final class Deployments implements InstanceHealth, LocalContainers {
         return health;
     }
 
+    /// What the deployments wait for that have not started for a minute, by their names.
+    public Map<String, String> stalled() {
+        Map<String, String> reasons = new TreeMap<>();
+        all.forEach((instance, here) -> here.stalled(STALLED).ifPresent(why -> reasons.put(instance, why)));
+        return reasons;
+    }
+
     @Override
     public Optional<Container> find(String name) {
         Map<String, Container> found = new HashMap<>();
@@ -236,6 +279,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     /// it short, for what containers wrote is saved at the end, by services that may go when this returns.
     @Deactivate
     public void deactivate() throws Exception {
+        context.removeBundleListener(stopListener);
         listening.close();
         Unhurried.run("containers-end", this::end);
     }
@@ -243,8 +287,12 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     private void end() throws InterruptedException {
         closed.countDown();
         endophytes.handOver();
+        end(List.copyOf(all.values()));
+    }
+
+    private void end(List<DeployedHere> which) throws InterruptedException {
         List<Thread> ends = new ArrayList<>();
-        for (DeployedHere here : all.values()) {
+        for (DeployedHere here : which) {
             ends.add(Thread.ofVirtual().start(() -> {
                 try {
                     here.close();
@@ -257,7 +305,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
         for (Thread end : ends) {
             end.join(Duration.ofNanos(Math.max(1, until - System.nanoTime())));
         }
-        all.values().stream()
+        which.stream()
                 .flatMap(here -> here.running().stream())
                 // A VM that outlives a reload may still be flushing its disk.
                 .filter(each ->

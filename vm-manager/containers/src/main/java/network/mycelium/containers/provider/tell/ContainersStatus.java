@@ -72,6 +72,11 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                         "look at `container logs %s`".formatted(instance)));
             }
         });
+        deployments
+                .stalled()
+                .forEach((instance, why) -> problems.add(new Problem(
+                        "%s has not started here: %s".formatted(instance, why),
+                        "see `container services %s` and `network status`".formatted(instance))));
         endophytes
                 .problems()
                 .forEach((instance, why) -> problems.add(new Problem(

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth.State;
+import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.UnfitException;
@@ -237,5 +238,19 @@ class DeployedHereTest {
         assertThat(happened).containsSubsequence("withdrawn 1", "removed web-1");
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(2));
         assertThat(web.want(WEB)).isFalse();
+    }
+
+    @Test
+    void one_that_waits_for_its_data_is_stalled_until_it_starts() throws InterruptedException {
+        refusal = new StateUnavailableException("its data may be on elm");
+        begin(WEB);
+        await(() -> web.stalled(Duration.ZERO).isPresent());
+        assertThat(web.stalled(Duration.ZERO)).contains("its data may be on elm");
+        assertThat(web.stalled(Duration.ofHours(1))).isEmpty();
+        // Retries are no progress.
+        await(() -> web.stalled(Duration.ofSeconds(2)).isPresent());
+        refusal = null;
+        healthy(0);
+        assertThat(web.stalled(Duration.ZERO)).isEmpty();
     }
 }
