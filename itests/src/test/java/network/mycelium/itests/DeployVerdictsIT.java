@@ -73,6 +73,9 @@ class DeployVerdictsIT {
         assertThat(refused("deploy", "db", "--replicas", "2")).contains("each node runs at most one");
         network.container("scale", "db", "0").ok();
         network.awaitGone("db");
+        node.send("volume", "remove", "db_files", "--yes").ok();
+        assertThat(node.send("volume", "choose", "db", "founder").err())
+                .contains("db_files is not on that node, and starts empty.");
         network.deploy("db", "--replicas", "1");
         assertThat(exec("db", "redis-cli get answer")).isEqualTo("42");
 

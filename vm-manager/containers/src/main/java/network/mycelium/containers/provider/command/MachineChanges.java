@@ -30,8 +30,8 @@ import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.SealedStatements.Readers;
 import network.mycelium.node.command.Access;
 
-/// Checks a change of a VM against its disk, and seals its user data. Documents of containers pass unchanged.
-/// Thread-safe.
+/// Checks a change of a VM against its disk, and seals its user data. Documents of containers pass unchanged
+/// if [VolumeChanges] accepts them. Thread-safe.
 record MachineChanges(Director director, Directing directing, InstanceStates states, SealedStatements sealed) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String SECRET = "userdata_";
@@ -84,6 +84,7 @@ record MachineChanges(Director director, Directing directing, InstanceStates sta
                 throw new IllegalArgumentException(
                         "--new-disk is for VMs, and %s is a container.".formatted(deployment.instance()));
             }
+            new VolumeChanges(director, states).check(deployment, before, directing.directive(wanted));
             return new Change(wanted, before, "", List.of());
         }
         Machine machine = deployment.machine().get();

@@ -187,11 +187,22 @@ public final class VolumeCommands implements CommandGroup {
                 .toList());
         String plan = (empty ? "start empty on " + node.name() : "run from " + described(chosen))
                 + (left.isEmpty() ? "." : ", without what was written to %s. That copy is kept.".formatted(left));
+        plan += empty ? "" : lacking(deployment, chosen);
         confirm(a.has(YES), "%s would %s".formatted(instance, plan));
         states.choose(key(instance), replica, node.peer(), empty);
         return statements.waits("directive", key(instance))
                 ? statements.told("directive", key(instance))
                 : "%s will %s".formatted(instance, plan);
+    }
+
+    private static String lacking(Deployment deployment, List<Located> chosen) {
+        return deployment.volumes().stream()
+                .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
+                .map(volume -> new VolumeName(deployment.instance(), volume.source()).toString())
+                .filter(name ->
+                        chosen.stream().noneMatch(one -> one.copy().name().equals(name)))
+                .map(" %s is not on that node, and starts empty."::formatted)
+                .collect(Collectors.joining());
     }
 
     private static String described(List<Located> copies) {
