@@ -74,6 +74,19 @@ class PinnedInstancesTest {
     }
 
     @Test
+    void a_drain_names_a_replica_that_waits_on_the_node_with_its_data() {
+        Node owner = deployed();
+        network.direct(StatefulNetwork.instance("large", 1, 9, 900, Map.of("node", "n" + owner.number), Once.NO));
+        network.seconds(30);
+        assertThat(network.serving()).isEmpty();
+        owner.maintained = true;
+        network.seconds(1);
+
+        assertThat(owner.undrained.orElseThrow())
+                .contains(new Remaining(KEY, true, "stays, because its data is on this node"));
+    }
+
+    @Test
     void an_operator_starts_it_empty_and_can_go_back_to_the_old_copy() {
         Node owner = deployed();
         Node next = other(owner);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive.Once;
+import network.mycelium.component.Directive.State;
 import network.mycelium.component.director.StatefulNetwork.Node;
 import network.mycelium.component.director.StatefulWorkload.Kind;
 import network.mycelium.testing.DurabilityTable;
@@ -49,6 +50,7 @@ class PlacementDurabilityTest {
         private final Map<String, Long> written = new HashMap<>();
         private final Set<String> unsaved = new HashSet<>();
         private Node left;
+        private boolean mustWait;
 
         Deployed(Kind kind, long seed) {
             this.kind = kind;
@@ -86,6 +88,9 @@ class PlacementDurabilityTest {
                 case PARTITION -> left.side = 1;
             }
             left.revoked = departure == Departure.REVOKE;
+            mustWait = kind.state == State.Kind.PER_REPLICA
+                    && Set.of(Departure.PREEMPTION, Departure.STOP, Departure.DEATH, Departure.REVOKE)
+                            .contains(departure);
             if (departure == Departure.RELOAD) {
                 left.boot();
             }
@@ -109,6 +114,7 @@ class PlacementDurabilityTest {
                         .isEqualTo(kind == Kind.LOCAL_VOLUME);
             }
             network.withdraw("containers/large");
+            mustWait = false;
             left.maintained = false;
             left.revoked = false;
             left.side = 0;
@@ -120,6 +126,10 @@ class PlacementDurabilityTest {
         @Override
         public Outcome read() {
             advance(30);
+            assertThat(network.serving()).as("writers, as the manual states").hasSize(mustWait ? 0 : 1);
+            if (mustWait) {
+                assertThat(network.witness().shortfall()).anyMatch(why -> why.contains("waits for node" + left.number));
+            }
             return network.serving().isEmpty()
                     ? new DurabilityTable.Waiting(
                             String.join("; ", network.witness().shortfall()))

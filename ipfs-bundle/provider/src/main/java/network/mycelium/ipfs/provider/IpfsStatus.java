@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.ipfs.provider.Replicas.Pinned;
 import network.mycelium.ipfs.replication.PinStatus.State;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Metric;
@@ -74,6 +75,13 @@ public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
         }
         for (String problem : node.blocks().problems()) {
             problems.add(new Problem(problem, "look at `ipfs pin ls`, and pin again what is missing"));
+        }
+        List<Cid> shallow = node.store().pins().withUnknownLinks();
+        if (!shallow.isEmpty()) {
+            problems.add(new Problem(
+                    "%d recursive pins keep only their root, whose codec is unknown; the first is %s"
+                            .formatted(shallow.size(), shallow.getFirst()),
+                    "pin what it links to separately, then remove the pin and add it again as a direct one"));
         }
         Replicas network = replicas;
         List<Pinned> pins = network != null && network.isSettled() ? network.pins() : List.of();

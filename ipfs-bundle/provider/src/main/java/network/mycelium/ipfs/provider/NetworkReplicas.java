@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mycelium.component.state.DrainParticipant;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberHoldings;
 import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
@@ -48,12 +50,12 @@ import org.osgi.service.metatype.annotations.Designate;
 /// Has other members keep what is pinned here, and keeps theirs: there while this node belongs to a network. Safe from
 /// any thread.
 @Component(
-        service = {Replicas.class, ContentCopies.class},
+        service = {Replicas.class, ContentCopies.class, DrainParticipant.class, MemberHoldings.class},
         immediate = true,
         property = "mycelium.network=optional",
         configurationPid = ReplicationConfig.PID)
 @Designate(ocd = ReplicationConfig.class)
-public final class NetworkReplicas implements Replicas, ContentCopies {
+public final class NetworkReplicas implements Replicas, ContentCopies, DrainParticipant, MemberHoldings {
     private static final String LIST = "replicas";
     /// In place of a node's name.
     private static final String NETWORK = "(network)";
@@ -295,6 +297,18 @@ public final class NetworkReplicas implements Replicas, ContentCopies {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while others fetched " + root, e);
         }
+    }
+
+    @Override
+    public List<Remaining> remaining() {
+        return replication.isStarting()
+                ? List.of(new Remaining("ipfs", false, "is syncing its list of pins"))
+                : SoleReplicas.of(self, replication.pins()).remaining();
+    }
+
+    @Override
+    public List<String> heldBy(PeerId member) {
+        return SoleReplicas.of(member, replication.pins()).lines();
     }
 
     @Deactivate

@@ -22,6 +22,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 /// @param holders the reachable members that store all of it
 /// @param wanted the replicas that its class asks for
 /// @param limit why the reachable nodes cannot give it that many; empty if they can
+/// @param canGrow whether a reachable node that lacks it could store it
 public record PinStatus(
         Cid root,
         StorageClass storage,
@@ -31,7 +32,8 @@ public record PinStatus(
         int wanted,
         State state,
         String reason,
-        Optional<String> limit) {
+        Optional<String> limit,
+        boolean canGrow) {
     public enum State {
         /// It has the replicas that its class asks for.
         OK,
@@ -103,7 +105,17 @@ public record PinStatus(
         }
         List<PeerId> owners =
                 root.origins().stream().map(Origin::owner).distinct().sorted().toList();
-        return new PinStatus(root.cid(), root.storage(), root.bytes(), owners, holders, wanted, state, reason, limit);
+        return new PinStatus(
+                root.cid(),
+                root.storage(),
+                root.bytes(),
+                owners,
+                holders,
+                wanted,
+                state,
+                reason,
+                limit,
+                holders.size() < possible);
     }
 
     private static long suiting(List<Candidate> members, PlacementRule rule, StorageClass storage) {

@@ -348,6 +348,11 @@ public final class Replication implements AutoCloseable {
         return introduced && members().stream().anyMatch(member -> member.peer().equals(self));
     }
 
+    /// Whether this node will take part, but does not yet.
+    public boolean isStarting() {
+        return !isSettled() && surroundings.rights(self).takesPart();
+    }
+
     /// Where the replicas of a root are, and why there.
     public Explanation why(Cid root) {
         return explainer().explain(root);

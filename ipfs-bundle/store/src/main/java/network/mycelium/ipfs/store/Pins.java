@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
+import network.mycelium.ipfs.core.ipld.Links;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.StorageException;
 
@@ -184,6 +185,19 @@ public final class Pins {
     /// @param visitor gives whether to go on
     public void forEach(Predicate<Pin> visitor) {
         references.forEachPin(visitor);
+    }
+
+    /// The recursive pins whose root has a codec with unknown links. An older version accepted them, and they keep
+    /// only that block.
+    public List<Cid> withUnknownLinks() {
+        List<Cid> roots = new ArrayList<>();
+        forEach(pin -> {
+            if (pin.recursive() && !Links.areKnown(pin.root())) {
+                roots.add(pin.root());
+            }
+            return true;
+        });
+        return roots;
     }
 
     /// Whether a block is pinned, or below a recursive pin. Costs one look, however many pins there are.

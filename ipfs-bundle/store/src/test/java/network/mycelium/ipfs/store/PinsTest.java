@@ -30,12 +30,14 @@ class PinsTest {
     Path temp;
 
     private TestStores stores;
+    private Blocks blocks;
     private BlockStore store;
 
     @BeforeEach
     void open() {
         stores = TestStores.in(temp, "network.mycelium.ipfs");
-        store = new BlockStore(stores.stores().blocks("blocks", Blocks.Options.DEFAULT));
+        blocks = stores.stores().blocks("blocks", Blocks.Options.DEFAULT);
+        store = new BlockStore(blocks);
     }
 
     @AfterEach
@@ -101,6 +103,22 @@ class PinsTest {
         assertThat(store.pins().isKept(leaf)).isFalse();
         assertThat(store.collect().blocks()).isEqualTo(4);
         assertThat(other.blocks.keySet()).noneMatch(store::has);
+    }
+
+    @Test
+    void a_recursive_pin_of_an_unknown_codec_that_an_older_version_made_is_found() throws Exception {
+        var other = new Elsewhere();
+        Cid raw = other.raw("signed");
+        store.pins().add(raw, "", true, other);
+        var jose = new Cid(1, 0x85, raw.hash());
+        store.pins().add(jose, "", false, other);
+        assertThat(store.pins().withUnknownLinks()).isEmpty();
+
+        store.pins().remove(jose);
+        new References(blocks).pin(new Pin(jose, "", true), List.of(jose), List.of());
+        assertThat(store.pins().withUnknownLinks()).containsExactly(jose);
+        assertThat(store.pins().remove(jose)).isTrue();
+        assertThat(store.pins().withUnknownLinks()).isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ import network.mycelium.component.director.state.Binding;
 import network.mycelium.component.director.state.Ownership;
 import network.mycelium.component.director.state.StateView;
 import network.mycelium.component.state.DrainParticipant.Remaining;
+import network.mycelium.component.state.StateBinding.Start;
 
 /// Tracks what has yet to leave a node in maintenance. Work has left when it has ended here and is healthy where it is
 /// placed. Not thread-safe.
@@ -43,7 +44,12 @@ public final class Drain {
         List<Remaining> all = new ArrayList<>();
         for (Directive directive : directives) {
             String key = directive.key();
-            if (directive.count() <= 0 || !(here.contains(key) || self.runs(key) || leaving.contains(key))) {
+            // It may be waiting to start here, as for its fencing lease.
+            boolean hasData = state.pin(directive)
+                    .flatMap(pin -> pin.ownedBy(network.self()))
+                    .filter(binding -> binding.start() == Start.EXISTING)
+                    .isPresent();
+            if (directive.count() <= 0 || !(hasData || here.contains(key) || self.runs(key) || leaving.contains(key))) {
                 continue;
             }
             Optional<Remaining> remaining = directive.instance().isEmpty()
