@@ -88,7 +88,9 @@ public final class Engine {
         this.addresses = ServiceAddresses.of(config.services());
         this.logins = new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"));
         this.identity = identity;
-        this.members = new MemberImages(() -> OtherMember.all(host, identity, presence));
+        this.members = new MemberImages(
+                () -> OtherMember.all(host, identity, presence),
+                () -> OtherMember.unreachableOperators(host, identity, presence));
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
                         .with(new RegistrySettings(

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import network.mycelium.containers.images.members.Member;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Host;
@@ -24,6 +25,17 @@ record OtherMember(Host host, NetworkIdentity identity, PeerId peer) implements 
                 .map(Presence.Present::peer)
                 .filter(peer -> !peer.equals(host.id()))
                 .map(peer -> new OtherMember(host, identity, peer))
+                .toList();
+    }
+
+    /// Names of the other operators that are not among [#all].
+    static List<String> unreachableOperators(Host host, NetworkIdentity identity, Presence presence) {
+        List<OtherMember> present = all(host, identity, presence);
+        return identity.memberStatuses().stream()
+                .filter(status -> status.state() == MemberStatus.State.MEMBER)
+                .map(status -> new OtherMember(host, identity, status.member().peer()))
+                .filter(one -> one.isOperator() && !one.peer().equals(host.id()) && !present.contains(one))
+                .map(OtherMember::toString)
                 .toList();
     }
 

@@ -132,7 +132,7 @@ public final class Images implements AutoCloseable {
     public Resolved renew(Reference reference, Platform platform) throws ImageFault {
         try {
             return reference.digest().isPresent() || isImported(reference)
-                    ? new Resolved(find(reference, platform), Optional.empty())
+                    ? new Resolved(find(reference, platform), Optional.empty(), false)
                     : fetched(reference, platform);
         } catch (IOException e) {
             throw fault("The image %s cannot be read".formatted(reference.familiar()), e);
@@ -150,7 +150,7 @@ public final class Images implements AutoCloseable {
         try (Pin _ = store.pin(List.of(found.image().digest()))) {
             Image image = image(reference, found.image(), platform);
             store.name(reference, found.image(), false);
-            return new Resolved(allowed(image), found.warning());
+            return new Resolved(allowed(image), found.warning(), found.isSuspect());
         }
     }
 

@@ -4,5 +4,6 @@ import java.util.Optional;
 
 /// The image that a name means now.
 ///
-/// @param warning present if the registry gave no answer, so that the image may be outdated
-public record Resolved(Image image, Optional<String> warning) {}
+/// @param warning present if the registry or an operator gave no answer, so that it may be the wrong image
+/// @param isSuspect whether this node has evidence for the warning, and not only a lack of answers from operators
+public record Resolved(Image image, Optional<String> warning, boolean isSuspect) {}

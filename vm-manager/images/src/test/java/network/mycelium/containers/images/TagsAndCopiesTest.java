@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import network.mycelium.containers.images.members.MemberImages;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.Platform;
@@ -103,6 +104,24 @@ class TagsAndCopiesTest {
         assertThat(renew(node).image().manifest()).isEqualTo(imported);
         add(ann, app, "other");
         assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("different images", "on ann", "on bob");
+    }
+
+    @Test
+    void an_unreachable_operator_is_named_and_a_tag_that_changes_with_that_is_suspect() throws IOException {
+        Digest published = publish("public");
+        Images ann = node();
+        Digest imported = add(ann, app, "ours").manifest();
+        List<DirectMember> present = new ArrayList<>(List.of(new DirectMember("ann", ann, true)));
+        var members = new MemberImages(() -> present, () -> present.isEmpty() ? List.of("ann") : List.of());
+        Images node = node(members);
+        assertThat(renew(node).warning()).isEmpty();
+        present.clear();
+        Resolved changed = renew(node);
+        assertThat(changed.isSuspect()).isTrue();
+        assertThat(changed.warning().orElseThrow()).contains("(ann)", published.toString(), "was " + imported);
+        Resolved first = renew(node(members));
+        assertThat(first.isSuspect()).isFalse();
+        assertThat(first.warning().orElseThrow()).contains("(ann)");
     }
 
     @Test

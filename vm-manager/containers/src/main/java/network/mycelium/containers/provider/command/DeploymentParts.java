@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.command;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +31,15 @@ public final class DeploymentParts implements DesiredKind {
     private static final String IMAGE = "image";
     private static final String PORTS = "ports";
     /// What the part's own name says, and what the network chose.
-    private static final Set<String> NOT_SAID =
-            Set.of(NAME, NAMESPACE, "address", "uid", "revision", Document.IMAGE_VOLUMES, Machine.Assigned.FIELD);
+    private static final Set<String> NOT_SAID = Set.of(
+            NAME,
+            NAMESPACE,
+            "address",
+            "uid",
+            "revision",
+            Document.IMAGE_VOLUMES,
+            Document.IMAGE_HEALTH,
+            Machine.Assigned.FIELD);
 
     private final Director director;
     private final Directing directing;
@@ -113,9 +121,11 @@ public final class DeploymentParts implements DesiredKind {
         Optional<Map<String, Object>> before = read.map(directive -> fields(directing.standing(directive)));
         Map<String, Object> said = said(part, fields);
         before.ifPresent(old -> keepImage(said, old));
-        read.map(directive -> directing.standing(directive).fields())
-                .filter(old -> old.get(IMAGE).equals(said.get(IMAGE)) && old.containsKey(Document.IMAGE_VOLUMES))
-                .ifPresent(old -> said.put(Document.IMAGE_VOLUMES, old.get(Document.IMAGE_VOLUMES)));
+        for (String field : List.of(Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH)) {
+            read.map(directive -> directing.standing(directive).fields())
+                    .filter(old -> old.get(IMAGE).equals(said.get(IMAGE)) && old.containsKey(field))
+                    .ifPresent(old -> said.put(field, old.get(field)));
+        }
         Document wanted = directing.changed(said, true);
         if (!wanted.unknown().isEmpty()) {
             String[] unknown = wanted.unknown().getFirst().split(" ", 2);

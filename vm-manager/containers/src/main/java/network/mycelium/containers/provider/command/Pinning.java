@@ -1,11 +1,14 @@
 package network.mycelium.containers.provider.command;
 
+import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.Image;
 import network.mycelium.containers.images.Resolved;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.model.ImageHealth;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.provider.Engine;
@@ -18,12 +21,25 @@ record Pinning(Engine engine, Directing directing, boolean fetches, Warnings war
     interface Warnings {
         /// @throws ImageFault to refuse the image
         void warn(String warning) throws ImageFault;
+
+        /// A warning that is no reason to refuse the image.
+        default void note(String warning) throws ImageFault {
+            warn(warning);
+        }
     }
 
     /// For callers that cannot show a warning: they refuse an image that may be outdated.
     Pinning(Engine engine, Directing directing) {
-        this(engine, directing, true, warning -> {
-            throw new ImageFault(warning + " Add that digest to the image's name to use it.");
+        this(engine, directing, true, new Warnings() {
+            @Override
+            public void warn(String warning) throws ImageFault {
+                throw new ImageFault(warning + " Add the digest to the image's name to use it.");
+            }
+
+            @Override
+            public void note(String warning) {
+                System.getLogger(Pinning.class.getName()).log(Level.WARNING, "{0}", warning);
+            }
         });
     }
 
@@ -37,8 +53,10 @@ record Pinning(Engine engine, Directing directing, boolean fetches, Warnings war
             return document;
         }
         Resolved found = engine.images().renew(reference, Platform.here());
-        if (found.warning().isPresent()) {
-            warnings.warn(found.warning().get());
+        if (found.isSuspect()) {
+            warnings.warn(found.warning().orElseThrow());
+        } else if (found.warning().isPresent()) {
+            warnings.note(found.warning().get());
         }
         Image image = found.image();
         if (fetches) {
@@ -56,8 +74,26 @@ record Pinning(Engine engine, Directing directing, boolean fetches, Warnings war
                     Document.IMAGE_VOLUMES,
                     image.config().volumes().stream().sorted().toList());
         }
+        fields.remove(Document.IMAGE_HEALTH);
+        if (document.deployment().machine().isEmpty()) {
+            image.config().health().ifPresent(check -> fields.put(Document.IMAGE_HEALTH, health(check)));
+        }
         // Another image behind the same tag is another revision.
         return directing.changed(fields, true);
+    }
+
+    /// In the form and within the limits of the field `health`.
+    static Map<String, Object> health(ImageHealth check) {
+        long interval = Math.clamp(check.interval().toSeconds(), 1, 3600);
+        long failures = Math.clamp(check.retries(), 1, 1000);
+        // Unlike Docker, a failed check restarts the program, so it gets at least the usual time to start.
+        long start = Math.clamp(check.startPeriod().toSeconds(), 60, 86_400);
+        return new TreeMap<>(Map.of(
+                "command", check.command(),
+                "intervalSeconds", interval,
+                "timeoutSeconds", (long) Math.clamp(check.timeout().toSeconds(), 1, 3600),
+                "startSeconds", start,
+                "failures", failures));
     }
 
     /// Whether an image is called as one that runs, though its name may mean another one by now.

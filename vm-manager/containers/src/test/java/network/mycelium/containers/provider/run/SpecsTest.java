@@ -20,7 +20,8 @@ class SpecsTest {
     }
 
     private static ContainerSpec spec(Deployment deployment, int number) {
-        var image = new ImageConfig(List.of("run"), List.of(), Map.of(), "", "", List.of(), List.of(), "");
+        var image = new ImageConfig(
+                List.of("run"), List.of(), Map.of(), "", "", List.of(), List.of(), "", Optional.empty());
         var around = new Specs.Surroundings(
                 number,
                 InetAddress.ofLiteral("10.97.0.2"),

@@ -20,6 +20,8 @@ public final class Document {
     public static final int MAX_BYTES = 15 << 10;
     /// The field with the paths that the image declares as volumes.
     public static final String IMAGE_VOLUMES = "imageVolumes";
+    /// The field with the image's own health check, in the form of `health`, which overrides it.
+    public static final String IMAGE_HEALTH = "imageHealth";
 
     private final Map<String, Object> fields;
     private final Deployment deployment;

@@ -7,12 +7,14 @@ import network.mycelium.containers.core.Health.Kind;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Port.Protocol;
 
-/// When a container serves. Without a word about it: when its first port takes connections, or else while it runs.
+/// When a container serves. Without a word about it: when its image's check passes, else when its first port takes
+/// connections, or else while it runs.
 final class HealthReader {
     private HealthReader() {}
 
     static Optional<Health> read(Fields all, List<Port> ports) {
-        Fields fields = all.object("health");
+        String name = all.has(Document.IMAGE_HEALTH) && !all.has("health") ? Document.IMAGE_HEALTH : "health";
+        Fields fields = all.object(name);
         int first = ports.stream()
                 .filter(port -> port.protocol() == Protocol.TCP)
                 .mapToInt(Port::target)
@@ -21,9 +23,9 @@ final class HealthReader {
         Kind kind = fields.choice("kind", kind(fields));
         List<String> command = fields.texts("command", DeploymentReader.MOST_ITEMS);
         int port = fields.number("port", first, 1, 0xffff);
-        boolean said = all.has("health");
+        boolean said = all.has(name);
         if (kind == Kind.COMMAND ? command.isEmpty() : said && port == 0) {
-            throw all.fault("health", "this needs a command, or a port in the container");
+            throw all.fault(name, "this needs a command, or a port in the container");
         }
         var health = new Health(
                 kind,

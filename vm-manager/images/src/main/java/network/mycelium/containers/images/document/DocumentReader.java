@@ -1,5 +1,6 @@
 package network.mycelium.containers.images.document;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.model.ImageHealth;
 import network.mycelium.containers.images.model.Platform;
 
 /// Reads the documents of images, as OCI's image specification 1.1 and Docker's second version have them. Whatever
@@ -144,7 +146,34 @@ public final class DocumentReader {
                         config.text("User"),
                         config.names("ExposedPorts", MAX_WORDS),
                         config.names("Volumes", MAX_WORDS),
-                        config.text("StopSignal")),
+                        config.text("StopSignal"),
+                        health(config)),
                 layers);
+    }
+
+    private static Optional<ImageHealth> health(Fields config) throws ImageFault {
+        Fields check = config.object("Healthcheck");
+        List<String> test = check.texts("Test", MAX_WORDS);
+        if (test.size() < 2 || !List.of("CMD", "CMD-SHELL").contains(test.getFirst())) {
+            return Optional.empty();
+        }
+        List<String> command = new ArrayList<>();
+        if (test.getFirst().equals("CMD-SHELL")) {
+            List<String> shell = config.texts("Shell", MAX_WORDS);
+            command.addAll(shell.isEmpty() ? List.of("/bin/sh", "-c") : shell);
+        }
+        command.addAll(test.subList(1, test.size()));
+        long usual = Duration.ofSeconds(30).toNanos();
+        return Optional.of(new ImageHealth(
+                List.copyOf(command),
+                Duration.ofNanos(positive(check, "Interval", usual)),
+                Duration.ofNanos(positive(check, "Timeout", usual)),
+                Duration.ofNanos(positive(check, "StartPeriod", 0)),
+                positive(check, "Retries", 3)));
+    }
+
+    /// Docker writes 0 for a default.
+    private static long positive(Fields fields, String name, long otherwise) throws ImageFault {
+        return fields.has(name) && fields.number(name) > 0 ? fields.number(name) : otherwise;
     }
 }

@@ -16,8 +16,14 @@ import network.mycelium.containers.images.store.ImageStore;
 /// gives no answer, the last answer that this node or an operator's node has stands in, with a warning. What other
 /// members call by that tag never counts. Thread-safe.
 public final class TagResolver {
-    /// @param warning why the image may be outdated
-    public record Resolution(Descriptor image, Optional<String> warning) {}
+    /// @param warning why it may be the wrong image
+    /// @param isSuspect whether this node has evidence for the warning, and not only a lack of
+    /// answers from operators
+    public record Resolution(Descriptor image, Optional<String> warning, boolean isSuspect) {
+        public Resolution(Descriptor image, Optional<String> warning) {
+            this(image, warning, warning.isPresent());
+        }
+    }
 
     private final ImageStore store;
     private final List<ImageSource> members;
@@ -47,9 +53,28 @@ public final class TagResolver {
         } catch (IOException e) {
             return lastKnown(tag, known, e);
         }
-        return new Resolution(
-                current.orElseThrow(() -> unknown(tag, "%s has no such tag".formatted(tag.registry()))),
-                Optional.empty());
+        return ofRegistry(tag, current.orElseThrow(() -> unknown(tag, "%s has no such tag".formatted(tag.registry()))));
+    }
+
+    /// An unreachable operator may have imported another image under the tag.
+    private Resolution ofRegistry(Reference tag, Descriptor image) throws IOException {
+        List<String> absent = members.stream()
+                .flatMap(source -> source.unreachableOperators().stream())
+                .toList();
+        if (absent.isEmpty()) {
+            return new Resolution(image, Optional.empty());
+        }
+        Optional<Descriptor> before =
+                store.described(tag).filter(old -> !old.digest().equals(image.digest()));
+        String warning =
+                "%s is the registry's image %s%s. An import on an unreachable operator's node (%s) was not considered."
+                        .formatted(
+                                tag.familiar(),
+                                image.digest(),
+                                before.map(old -> ", and was " + old.digest() + " before")
+                                        .orElse(""),
+                                String.join(", ", absent));
+        return new Resolution(image, Optional.of(warning), before.isPresent());
     }
 
     /// The image that operators have imported under a tag.

@@ -27,12 +27,24 @@ public final class MemberImages implements ImageSource {
     private static final int ROUNDS = 3;
 
     private final Supplier<? extends List<? extends Member>> members;
+    private final Supplier<List<String>> unreachable;
     private volatile Member last;
 
     /// @param members who may have images, the nearest first; asked for anew each time. Those that are equal are the
     /// same
     public MemberImages(Supplier<? extends List<? extends Member>> members) {
+        this(members, List::of);
+    }
+
+    /// @param unreachable names of the operators that are not among the members now
+    public MemberImages(Supplier<? extends List<? extends Member>> members, Supplier<List<String>> unreachable) {
         this.members = members;
+        this.unreachable = unreachable;
+    }
+
+    @Override
+    public List<String> unreachableOperators() {
+        return unreachable.get();
     }
 
     @Override

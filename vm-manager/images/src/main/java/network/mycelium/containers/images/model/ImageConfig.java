@@ -2,6 +2,7 @@ package network.mycelium.containers.images.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What an image says about how it wants to run.
 ///
@@ -12,6 +13,7 @@ import java.util.Map;
 /// @param ports that it listens on, as in `80/tcp`
 /// @param volumes folders that it wants to be kept apart
 /// @param stopSignal as in `SIGTERM`, empty for that one
+/// @param health empty if it has no `HEALTHCHECK`
 public record ImageConfig(
         List<String> entrypoint,
         List<String> command,
@@ -20,4 +22,5 @@ public record ImageConfig(
         String user,
         List<String> ports,
         List<String> volumes,
-        String stopSignal) {}
+        String stopSignal,
+        Optional<ImageHealth> health) {}

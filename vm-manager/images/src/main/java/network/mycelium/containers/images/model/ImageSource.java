@@ -20,6 +20,11 @@ public interface ImageSource {
         return List.of();
     }
 
+    /// Names of the operators that cannot be asked now.
+    default List<String> unreachableOperators() {
+        return List.of();
+    }
+
     /// What any member calls so. The caller must be able to verify it, by a digest or a signature.
     ///
     /// @return the image's first document, empty if nobody knows the name
