@@ -74,6 +74,19 @@ class PinnedInstancesTest {
     }
 
     @Test
+    void a_drain_names_a_replica_that_waits_on_the_node_with_its_data() {
+        Node owner = deployed();
+        network.direct(StatefulNetwork.instance("large", 1, 9, 900, Map.of("node", "n" + owner.number), Once.NO));
+        network.seconds(30);
+        assertThat(network.serving()).isEmpty();
+        owner.maintained = true;
+        network.seconds(1);
+
+        assertThat(owner.undrained.orElseThrow())
+                .contains(new Remaining(KEY, true, "stays, because its data is on this node"));
+    }
+
+    @Test
     void an_operator_starts_it_empty_and_can_go_back_to_the_old_copy() {
         Node owner = deployed();
         Node next = other(owner);
@@ -140,6 +153,25 @@ class PinnedInstancesTest {
         network.seconds(10);
         assertThat(network.serving()).isEmpty();
         assertThat(network.nodes).anyMatch(node -> node.workload.problem.endsWith("unreachable node: node2"));
+    }
+
+    @Test
+    void without_a_record_nothing_starts_empty_while_the_node_with_the_data_boots() {
+        Node holder = network.nodes.get(2);
+        holder.kill();
+        holder.workload.inherit(Set.of("kept"), 1_000);
+        network.seconds(10);
+        network.direct(StatefulNetwork.instance("db", 1, 1, 200, Map.of(), Once.NO));
+        network.seconds(10);
+        holder.booting = true;
+        holder.boot();
+        network.seconds(20);
+        assertThat(network.serving()).isEmpty();
+        assertThat(network.nodes).anyMatch(node -> node.workload.problem.endsWith("listed its data yet: node2"));
+        holder.booting = false;
+        network.seconds(20);
+        assertThat(network.serving()).containsExactly(holder);
+        assertThat(holder.workload.data).containsExactly("kept");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -50,6 +51,8 @@ final class DeploymentReconciler {
 
     private volatile boolean held;
     private volatile Health health;
+    /// When it was last seen without a reason to wait, by [System#nanoTime].
+    private volatile long progressed = System.nanoTime();
     private int failures;
     private long retry = System.nanoTime();
 
@@ -123,6 +126,18 @@ final class DeploymentReconciler {
         return health;
     }
 
+    /// What it waits for, if it has been waiting to start for that long.
+    Optional<String> stalled(Duration limit) {
+        Health now = health;
+        return isWaiting(now) && System.nanoTime() - progressed >= limit.toNanos()
+                ? Optional.of(now.problem())
+                : Optional.empty();
+    }
+
+    private static boolean isWaiting(Health health) {
+        return health.state() == State.STARTING && !health.problem().isEmpty();
+    }
+
     List<Running> running() {
         return running;
     }
@@ -140,7 +155,11 @@ final class DeploymentReconciler {
             adopt();
             while (true) {
                 String document = next();
+                boolean waited = isWaiting(health);
                 Duration pause = step(document);
+                if (!waited || !isWaiting(health)) {
+                    progressed = System.nanoTime();
+                }
                 changed.run();
                 if (!pause(pause)) {
                     return;
