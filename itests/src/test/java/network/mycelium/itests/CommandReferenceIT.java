@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandHelp;
+import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Declaration;
+import network.mycelium.node.command.ValueType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +79,43 @@ class CommandReferenceIT {
         assertThat(Files.readString(PAGE))
                 .as("docs/commands.md is out of date: generate it with -Dapi.record=true")
                 .isEqualTo(page.toString());
+    }
+
+    @Test
+    void each_command_has_a_summary_descriptions_and_an_example_that_parses() {
+        List<String> violations = new ArrayList<>();
+        bundled.lists()
+                .forEach(list -> list.commands()
+                        .forEach(command -> violations.addAll(DeclarationRules.violations(list.scope(), command))));
+
+        assertThat(bundled.lists()).flatExtracting(CommandList::commands).hasSizeGreaterThan(200);
+        assertThat(violations).isEmpty();
+    }
+
+    @Test
+    void a_declaration_that_breaks_the_conventions_is_reported() {
+        Command careless = Command.named("peers", "Who is connected")
+                .option("--limit N", ValueType.integer(1), "")
+                .example("--limit many")
+                .runs(a -> "");
+
+        assertThat(DeclarationRules.violations("p2p", careless))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("does not start with a known verb"),
+                        second -> assertThat(second).contains("--limit needs a description"),
+                        third -> assertThat(third).contains("the example `mycelium p2p peers --limit many` fails"));
+    }
+
+    @Test
+    void no_alias_hides_another_command() {
+        List<String> names = new ArrayList<>();
+        for (CommandList list : bundled.lists()) {
+            for (Command command : list.commands()) {
+                names.add(list.scope() + " " + command.name());
+                command.declaration().aliases().forEach(alias -> names.add(list.scope() + " " + alias));
+            }
+        }
+        assertThat(names).doesNotHaveDuplicates();
     }
 
     private static String entry(String scope, Command command) {

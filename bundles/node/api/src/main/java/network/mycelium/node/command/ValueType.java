@@ -215,7 +215,8 @@ public final class ValueType {
             parts.add(min + " to " + max);
         }
         if (kind == Kind.SIZE || kind == Kind.DURATION) {
-            parts.add("%s, or %s".formatted(unitName, kind == Kind.SIZE ? "512M, 2G" : "90s, 1h30m"));
+            parts.add("such as %s; a plain number is %s"
+                    .formatted(kind == Kind.SIZE ? "512M or 2G" : "90s or 2h", unitName));
         }
         return String.join("; ", parts);
     }

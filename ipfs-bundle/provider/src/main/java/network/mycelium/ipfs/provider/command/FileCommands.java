@@ -94,7 +94,7 @@ public final class FileCommands implements CommandGroup {
                                 .option(
                                         "--chunker CHUNKER",
                                         parsedBy(Chunking::parse),
-                                        "size-BYTES or fastcdc-BYTES. Default: that of the profile")
+                                        "How to split files: size-BYTES or fastcdc-BYTES. Default: that of the profile")
                                 .option(
                                         "--class CLASS",
                                         keyword("critical", "sensitive", "standard", "public")

@@ -67,7 +67,7 @@ class DeclaredCommandsTest {
                   DEPLOYMENT  The deployment
 
                 Options:
-                  --wait DURATION      Timeout (seconds, or 90s, 1h30m; default: 5m)
+                  --wait DURATION      Timeout (such as 90s or 2h; a plain number is seconds; default: 5m)
                   --spec, --from PATH  A specification
 
                 Example:
