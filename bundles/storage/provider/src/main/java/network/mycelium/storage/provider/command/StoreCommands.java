@@ -1,6 +1,7 @@
 package network.mycelium.storage.provider.command;
 
-import java.io.PrintStream;
+import static network.mycelium.node.command.ValueType.SIZE;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -8,10 +9,10 @@ import java.util.Optional;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
-import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.Table;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.StoreAdmin.Store;
@@ -22,6 +23,9 @@ import org.osgi.service.component.annotations.Reference;
 /// `storage:` the logs and blocks that bundles keep on this node.
 @Component
 public final class StoreCommands implements CommandGroup {
+    private static final String BUNDLE = "The bundle that owns the store, as `storage list` shows it";
+    private static final String EXAMPLE = "network.mycelium.ipfs blocks";
+
     private final StoreAdmin admin;
 
     @Activate
@@ -32,40 +36,31 @@ public final class StoreCommands implements CommandGroup {
     @Override
     public CommandList commands() {
         return CommandList.of(
-                        "storage",
-                        List.of(
-                                Command.of("list", "", "What each bundle keeps, and its quota", 0, 0),
-                                Command.of(
-                                        "quota",
-                                        "BUNDLE STORE SIZE | BUNDLE STORE default",
-                                        "Say how much a store may take, such as 10G",
-                                        3,
-                                        3),
-                                Command.of("scrub", "BUNDLE STORE", "Read all of a store and check it", 2, 2),
-                                Command.of("compact", "BUNDLE STORE", "Give back the space of what was dropped", 2, 2),
-                                Command.of(
-                                        "remove",
-                                        "BUNDLE [STORE]",
-                                        "Remove a store that is not open, or all of a bundle, for good",
-                                        1,
-                                        2)))
-                .allow(Access.READ_ONLY, "list")
-                .answers(
-                        "[bundle, store, kind, bytes:integer, quota:integer, open:flag, entries:integer?, "
-                                + "problems:texts]",
-                        "list");
+                "storage",
+                Command.named("list", "List the stores of all bundles with their sizes and quotas")
+                        .access(Access.READ_ONLY)
+                        .answers("[bundle, store, kind, bytes:integer, quota:integer, open:flag, entries:integer?, "
+                                + "problems:texts]")
+                        .runs(a -> list()),
+                ofStore("quota", "Set the quota of a store")
+                        .argument("SIZE", SIZE.or("default"), "The quota, or default for the one that the bundle sets")
+                        .example(EXAMPLE + " 10G")
+                        .runs(this::quota),
+                ofStore("scrub", "Read a whole store and verify its checksums")
+                        .example(EXAMPLE)
+                        .runs(a -> scrub(a.text("BUNDLE"), a.text("STORE"))),
+                ofStore("compact", "Free the disk space of a store's deleted entries")
+                        .example(EXAMPLE)
+                        .runs(a -> compact(a.text("BUNDLE"), a.text("STORE"))),
+                Command.named("remove", "Delete one closed store, or all stores of a bundle")
+                        .argument("BUNDLE", BUNDLE)
+                        .argument("[STORE]", "The store. Default: all stores of the bundle")
+                        .example("network.mycelium.ipfs")
+                        .runs(this::remove));
     }
 
-    @Override
-    public Object run(String command, Arguments a, PrintStream out) {
-        return switch (command) {
-            case "list" -> list();
-            case "quota" -> quota(a);
-            case "scrub" -> scrub(a.word(0), a.word(1));
-            case "compact" -> compact(a.word(0), a.word(1));
-            case "remove" -> remove(a);
-            default -> throw new IllegalArgumentException("There is no command " + command);
-        };
+    private static CommandBuilder ofStore(String name, String summary) {
+        return Command.named(name, summary).argument("BUNDLE", BUNDLE).argument("STORE", "The name of the store");
     }
 
     @Override
@@ -98,13 +93,13 @@ public final class StoreCommands implements CommandGroup {
     }
 
     private Object quota(Arguments a) {
-        long bytes = a.word(2).equals("default") ? 0 : a.word(2, Sizes::parse);
+        long bytes = a.is("SIZE", "default") ? 0 : a.size("SIZE");
         admin.quota(a.word(0), a.word(1), bytes);
         return new Shown(
                 bytes == 0
                         ? "%s of %s has its bundle's own quota from its next opening on."
                                 .formatted(a.word(1), a.word(0))
-                        : "%s of %s may take %d bytes.".formatted(a.word(1), a.word(0), bytes),
+                        : "The quota of %s of %s is %d bytes.".formatted(a.word(1), a.word(0), bytes),
                 Map.of("quota", bytes));
     }
 
@@ -120,7 +115,7 @@ public final class StoreCommands implements CommandGroup {
 
     private Object compact(String bundle, String store) {
         long given = admin.compact(bundle, store);
-        return new Shown("%d bytes were given back.".formatted(given), Map.of("bytes", given));
+        return new Shown("%d bytes were freed.".formatted(given), Map.of("bytes", given));
     }
 
     private Object remove(Arguments a) {
