@@ -2,6 +2,7 @@ package network.mycelium.shell.provider.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandHelp;
@@ -155,7 +156,7 @@ public record KnownCommand(
                 .map(CommandHelp::text)
                 .orElseGet(() -> indexedHelp.isEmpty()
                         ? "%s\n\nUsage: %s %s %s".formatted(summary, scope(), shortName(), usage)
-                        : indexedHelp);
+                        : indexedPage(arguments));
         String where = usesKey ? ", and the right to sign with the node's key" : "";
         return TerminalText.block("%s\n\nRequires %s access%s. Add --json for JSON output.%s"
                 .formatted(
@@ -166,6 +167,19 @@ public record KnownCommand(
                                 ? ""
                                 : "\nIt comes with the component %s, which is not loaded; --yes loads it."
                                         .formatted(component)));
+    }
+
+    /// The page of the subcommand that the first argument names, or else all pages. See [CommandHelp#fullText].
+    private String indexedPage(List<String> arguments) {
+        String first = arguments.stream()
+                .filter(word -> !word.startsWith("-"))
+                .findFirst()
+                .orElse("-");
+        String usageLine = "Usage: %s %s %s ".formatted(scope(), shortName(), first);
+        return Stream.of(indexedHelp.split("\n\n\n"))
+                .filter(page -> page.lines().anyMatch(line -> (line + " ").startsWith(usageLine)))
+                .findFirst()
+                .orElse(indexedHelp);
     }
 
     /// Where two bundles have a command of one name, the stricter counts.

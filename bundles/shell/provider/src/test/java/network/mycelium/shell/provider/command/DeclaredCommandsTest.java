@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandHelp;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.LoadableCommands.Loadable;
 import network.mycelium.node.command.ValueType;
 import network.mycelium.shell.provider.TestShell;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +84,25 @@ class DeclaredCommandsTest {
     void a_subcommand_has_its_own_help() {
         assertThat(run("container image --help").out()).contains("Subcommands:\n  remove  Remove an image");
         assertThat(run("container image remove --help").out()).contains("Usage: container image remove IMAGE");
+    }
+
+    @Test
+    void a_subcommand_has_its_own_help_before_its_component_is_loaded() {
+        Command pin = Command.named("pin", "Manage pins")
+                .subcommand(Command.named("add", "Add a pin").runs(a -> ""))
+                .subcommand(Command.named("ls", "List pins").runs(a -> ""))
+                .build();
+        var indexed = new Loadable(
+                "ipfs",
+                Command.of("pin", pin.usage(), pin.summary(), 0, 9),
+                "ipfs",
+                CommandHelp.of("ipfs", pin).fullText());
+        shell.loadable = (scope, name) -> List.of(indexed);
+
+        assertThat(run("ipfs pin ls --help").out())
+                .startsWith("List pins\n\nUsage: ipfs pin ls\n")
+                .doesNotContain("Add a pin");
+        assertThat(run("ipfs pin --help").out()).contains("Subcommands:", "which is not loaded");
     }
 
     @Test
