@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -62,7 +63,7 @@ class CommandRecordTest {
     }
 
     private void give(Access access, User user, String outcome) throws IOException {
-        var command = new KnownCommand("test:it", "", "", access, false, true, true, "");
+        var command = new KnownCommand("test:it", "", "", access, false, true, true, "", Optional.empty(), "");
         record.begin(command, List.of("x"), user);
         record.end(command, List.of("x"), user, outcome);
     }
