@@ -41,8 +41,8 @@ public final class BackupReader {
     /// @throws BackupException if it is no backup
     public static boolean isLocked(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] begin = in.readNBytes(ChunkCipher.MAGIC.length);
-            if (Arrays.equals(begin, ChunkCipher.MAGIC)) {
+            byte[] begin = in.readNBytes(LockedFormat.MAGIC.length);
+            if (Arrays.equals(begin, LockedFormat.MAGIC)) {
                 return true;
             }
             if (begin.length < ZIP.length || !Arrays.equals(begin, 0, ZIP.length, ZIP, 0, ZIP.length)) {
@@ -55,7 +55,7 @@ public final class BackupReader {
     /// Whether a passphrase decrypts the beginning of a locked backup.
     public static boolean opens(Path file, char[] passphrase) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            in.skipNBytes(ChunkCipher.MAGIC.length);
+            in.skipNBytes(LockedFormat.MAGIC.length);
             return new LockedInput(in, passphrase).read() >= 0;
         } catch (BackupException e) {
             return false;
@@ -77,7 +77,7 @@ public final class BackupReader {
             if (!isLocked) {
                 return read(raw, room, taker);
             }
-            raw.skipNBytes(ChunkCipher.MAGIC.length);
+            raw.skipNBytes(LockedFormat.MAGIC.length);
             return read(
                     new LockedInput(
                             raw,

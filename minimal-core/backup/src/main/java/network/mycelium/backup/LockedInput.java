@@ -4,63 +4,42 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
+import network.mycelium.support.crypto.ChunkCipher;
+import network.mycelium.support.crypto.ChunkInput;
 
 /// Decrypts what [LockedOutput] wrote. It gives no byte that was not checked, and an end only where there was one.
-final class LockedInput extends InputStream {
-    private static final int FULL = ChunkCipher.CHUNK + ChunkCipher.TAG;
-
+final class LockedInput extends ChunkInput {
     private final InputStream in;
     private final ChunkCipher cipher;
     /// Encrypted, read one ahead: nothing else tells which one is the last.
     private byte[] ahead;
 
-    private byte[] chunk = {};
-    private int at;
     private boolean first = true;
     private boolean ended;
 
-    /// @param in behind [ChunkCipher#MAGIC]
+    /// @param in behind [LockedFormat#MAGIC]
     LockedInput(InputStream in, char[] passphrase) throws IOException {
         this.in = in;
-        byte[] salt = in.readNBytes(ChunkCipher.SALT);
-        if (salt.length < ChunkCipher.SALT) {
+        byte[] salt = in.readNBytes(LockedFormat.SALT);
+        if (salt.length < LockedFormat.SALT) {
             throw new BackupException("It is cut off: take another backup.");
         }
-        this.cipher = new ChunkCipher(Cipher.DECRYPT_MODE, passphrase, salt);
-        this.ahead = in.readNBytes(FULL);
+        this.cipher = LockedFormat.cipher(Cipher.DECRYPT_MODE, passphrase, salt);
+        this.ahead = in.readNBytes(LockedFormat.SEALED);
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int count) throws IOException {
-        if (count == 0) {
-            return 0;
+    protected byte[] next() throws IOException {
+        if (ended) {
+            return null;
         }
-        while (at == chunk.length) {
-            if (ended) {
-                return -1;
-            }
-            next();
-        }
-        int given = Math.min(count, chunk.length - at);
-        System.arraycopy(chunk, at, into, offset, given);
-        at += given;
-        return given;
-    }
-
-    private void next() throws IOException {
         byte[] present = ahead;
-        ahead = present.length < FULL ? new byte[0] : in.readNBytes(FULL);
+        ahead = present.length < LockedFormat.SEALED ? new byte[0] : in.readNBytes(LockedFormat.SEALED);
         ended = ahead.length == 0;
         try {
-            chunk = cipher.next(present, present.length, ended);
-            at = 0;
+            byte[] chunk = cipher.next(present, present.length, ended);
             first = false;
+            return chunk;
         } catch (GeneralSecurityException e) {
             throw new BackupException(
                     first

@@ -5,21 +5,22 @@ import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
+import network.mycelium.support.crypto.ChunkCipher;
 
-/// Encrypts what is written: see [ChunkCipher]. Closing it writes the last chunk, and leaves the stream below open.
+/// Encrypts what is written: see [LockedFormat]. Closing it writes the last chunk, and leaves the stream below open.
 final class LockedOutput extends OutputStream {
     private final OutputStream out;
     private final ChunkCipher cipher;
-    private final byte[] chunk = new byte[ChunkCipher.CHUNK];
+    private final byte[] chunk = new byte[LockedFormat.CHUNK];
     private int length;
     private boolean closed;
 
     LockedOutput(OutputStream out, char[] passphrase) throws IOException {
         this.out = out;
-        byte[] salt = new byte[ChunkCipher.SALT];
+        byte[] salt = new byte[LockedFormat.SALT];
         new SecureRandom().nextBytes(salt);
-        this.cipher = new ChunkCipher(Cipher.ENCRYPT_MODE, passphrase, salt);
-        out.write(ChunkCipher.MAGIC);
+        this.cipher = LockedFormat.cipher(Cipher.ENCRYPT_MODE, passphrase, salt);
+        out.write(LockedFormat.MAGIC);
         out.write(salt);
     }
 

@@ -3,11 +3,13 @@ package network.mycelium.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +73,7 @@ class BackupReaderTest {
         Backups.write(file, passphrase);
         byte[] whole = Files.readAllBytes(file);
         // Also where a chunk ends. A plain one may lack its directory, which is not needed.
-        int chunk = ChunkCipher.MAGIC.length + ChunkCipher.SALT + ChunkCipher.CHUNK + ChunkCipher.TAG;
+        int chunk = LockedFormat.MAGIC.length + LockedFormat.SALT + LockedFormat.SEALED;
         List<Integer> lengths =
                 locked ? List.of(0, 20, chunk, whole.length - 1) : List.of(0, 3, 40, 70_000, whole.length - 800);
         for (int length : lengths) {
@@ -153,5 +155,15 @@ class BackupReaderTest {
     @Test
     void one_of_a_later_format_is_left_to_the_version_that_made_it() {
         assertThatThrownBy(() -> Manifest.parse("mycelium-backup 2\n")).hasMessageContaining("another format");
+    }
+
+    @Test
+    void a_locked_stream_of_the_first_release_is_decrypted() throws IOException {
+        var stored = new ByteArrayInputStream(Base64.getDecoder()
+                .decode("bXljZWxpdW0tYmFja3VwLTEKRMPqyLy4M3cUgaLgU/daQBCYyKW1UyPPMJFjR7kSmFJk8x+TEIET"));
+        assertThat(stored.readNBytes(LockedFormat.MAGIC.length)).isEqualTo(LockedFormat.MAGIC);
+        assertThat(new LockedInput(stored, "secret".toCharArray()).readAllBytes())
+                .asString()
+                .isEqualTo("content");
     }
 }

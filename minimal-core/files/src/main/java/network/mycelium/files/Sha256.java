@@ -2,6 +2,8 @@ package network.mycelium.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -32,6 +34,21 @@ public final class Sha256 {
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 digest.update(buffer, 0, n);
             }
+        }
+        return finish(digest);
+    }
+
+    /// Of a range of a file, or of the part of that range which exists. The channel's position does not change.
+    public static String of(FileChannel file, long offset, long length) throws IOException {
+        var digest = start();
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER, length));
+        for (long done = 0; done < length; ) {
+            int n = file.read(buffer.clear().limit((int) Math.min(BUFFER, length - done)), offset + done);
+            if (n < 0) {
+                break;
+            }
+            digest.update(buffer.flip());
+            done += n;
         }
         return finish(digest);
     }

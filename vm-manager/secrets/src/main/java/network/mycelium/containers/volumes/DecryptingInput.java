@@ -3,9 +3,10 @@ package network.mycelium.containers.volumes;
 import java.io.IOException;
 import java.io.InputStream;
 import javax.crypto.Cipher;
+import network.mycelium.support.crypto.ChunkInput;
 
 /// What was encrypted by [EncryptingInput]. Its end comes only if nothing is missing.
-final class DecryptingInput extends PieceInput {
+final class DecryptingInput extends ChunkInput {
     private final InputStream sealed;
     private final byte[] key;
     private Pieces pieces;
@@ -17,7 +18,7 @@ final class DecryptingInput extends PieceInput {
     }
 
     @Override
-    byte[] next() throws IOException {
+    protected byte[] next() throws IOException {
         if (ended) {
             return null;
         }

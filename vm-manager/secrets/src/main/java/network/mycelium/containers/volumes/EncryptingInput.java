@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
+import network.mycelium.support.crypto.ChunkInput;
 
 /// What another stream has, encrypted as [Pieces] tells.
-final class EncryptingInput extends PieceInput {
+final class EncryptingInput extends ChunkInput {
     private final InputStream plain;
     private final byte[] salt = new byte[Pieces.SALT];
     private final Pieces pieces;
@@ -20,7 +21,7 @@ final class EncryptingInput extends PieceInput {
     }
 
     @Override
-    byte[] next() throws IOException {
+    protected byte[] next() throws IOException {
         if (!begun) {
             begun = true;
             return salt;

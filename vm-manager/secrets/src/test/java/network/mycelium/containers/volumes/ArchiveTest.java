@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -82,5 +83,14 @@ class ArchiveTest {
                 })
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("nowhere");
+    }
+
+    @Test
+    void an_encrypted_stream_of_the_first_release_is_decrypted() throws IOException {
+        byte[] stored = Base64.getDecoder()
+                .decode("j0ufCTXn2wTpb7KR20Wz+t2QJdFWnN/YOp5oeDaB/S+AncRDTr7tBAI7ma5MDv5ct3S2e/NiDw==");
+        try (var in = new DecryptingInput(new ByteArrayInputStream(stored), new byte[32])) {
+            assertThat(in.readAllBytes()).asString().isEqualTo("content");
+        }
     }
 }

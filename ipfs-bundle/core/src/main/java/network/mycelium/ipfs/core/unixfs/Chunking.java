@@ -2,9 +2,14 @@ package network.mycelium.ipfs.core.unixfs;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.support.cdc.FastCdc;
 
 /// How files are cut. Whoever cuts alike gets the same names for them.
 ///
@@ -14,6 +19,13 @@ public record Chunking(boolean byContent, int size) {
     /// The largest piece, in bytes. Others take blocks of twice that size, but should not have to.
     public static final int MAX = 1 << 20;
 
+    private static final int MIN_BY_CONTENT = 1 << 10;
+    /// For each byte value, the first eight bytes of its SHA-256, big-endian.
+    private static final long[] GEAR = IntStream.range(0, 256)
+            .mapToObj(value -> Multihash.digest(Multicodec.SHA2_256, new byte[] {(byte) value}))
+            .mapToLong(hash -> ByteBuffer.wrap(hash.digest()).getLong())
+            .toArray();
+
     private static final int SMALL = 16 << 10;
     private static final Pattern TEXT = Pattern.compile("(size|fastcdc)-([1-9][0-9]{0,6})");
 
@@ -21,10 +33,10 @@ public record Chunking(boolean byContent, int size) {
         if (size < 1 || size > MAX) {
             throw new IllegalArgumentException("A piece of a file has 1 to %d bytes, not %d.".formatted(MAX, size));
         }
-        if (byContent && (size < FastCdc.MIN || size > MAX / FastCdc.SPREAD || Integer.bitCount(size) != 1)) {
+        if (byContent && (size < MIN_BY_CONTENT || size > MAX / FastCdc.SPREAD || Integer.bitCount(size) != 1)) {
             throw new IllegalArgumentException(
                     "Pieces that follow from the content have %d to %d bytes, a power of two, not %d."
-                            .formatted(FastCdc.MIN, MAX / FastCdc.SPREAD, size));
+                            .formatted(MIN_BY_CONTENT, MAX / FastCdc.SPREAD, size));
         }
     }
 
@@ -42,7 +54,7 @@ public record Chunking(boolean byContent, int size) {
 
     /// Begins to cut a file. Whoever gave the stream closes it.
     public Chunker cut(InputStream content) {
-        return byContent ? new FastCdc(content, size) : () -> piece(content);
+        return byContent ? new FastCdc(content, size, GEAR)::next : () -> piece(content);
     }
 
     /// As `readNBytes`, which takes twice the memory for a large piece: that of a small file takes no more than it

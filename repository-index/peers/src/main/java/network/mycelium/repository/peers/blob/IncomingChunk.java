@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import network.mycelium.files.Sha256;
 
 /// One chunk as it comes from one member: small ones in memory, large ones on disk, until it is known whether it is
 /// right. One thread at a time.
@@ -14,7 +15,7 @@ final class IncomingChunk implements AutoCloseable {
     /// Where the publisher cut a bundle into chunks, they are smaller.
     private static final int MAX_IN_MEMORY = 256 << 10;
 
-    private final MessageDigest digest = Sha256.digest();
+    private final MessageDigest digest = Sha256.start();
     private final int length;
     private final byte[] memory;
     private final FileChannel spool;
@@ -56,7 +57,7 @@ final class IncomingChunk implements AutoCloseable {
 
     /// Call it once, when all is there.
     String sha256() {
-        return Sha256.of(digest);
+        return Sha256.finish(digest);
     }
 
     void copyTo(FileChannel file, long offset) throws IOException {

@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import network.mycelium.files.Sha256;
 import network.mycelium.repository.BundleRef.Chunk;
 
 /// One file on its way: which chunks are here, who has which, which are asked for. It is kept on disk as it comes and

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.mycelium.files.Sha256;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;

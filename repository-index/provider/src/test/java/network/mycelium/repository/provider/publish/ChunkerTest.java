@@ -59,4 +59,11 @@ class ChunkerTest {
         assertThat(travels).isLessThan(400_000);
         assertThat(fresh.stream().mapToInt(Chunk::size).average().orElseThrow()).isBetween(40_000.0, 120_000.0);
     }
+
+    @Test
+    void the_cuts_are_those_of_published_indexes() throws IOException {
+        assertThat(Chunker.cut(new ByteArrayInputStream(noise(600_000, 1))))
+                .extracting(Chunk::size)
+                .containsExactly(71423, 35173, 90970, 65640, 72596, 53083, 67327, 78808, 64980);
+    }
 }

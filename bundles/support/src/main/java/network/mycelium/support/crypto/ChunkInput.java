@@ -1,17 +1,17 @@
-package network.mycelium.containers.volumes;
+package network.mycelium.support.crypto;
 
 import java.io.IOException;
 import java.io.InputStream;
 
-/// A stream that is made piece by piece. For one thread.
-abstract class PieceInput extends InputStream {
+/// A stream that is produced chunk by chunk. Not thread-safe.
+public abstract class ChunkInput extends InputStream {
     private static final byte[] NOTHING = {};
 
-    private byte[] piece = NOTHING;
+    private byte[] chunk = NOTHING;
     private int at;
 
-    /// @return null at the end
-    abstract byte[] next() throws IOException;
+    /// The next chunk, which may be empty; null at the end, however often it is called.
+    protected abstract byte[] next() throws IOException;
 
     @Override
     public int read() throws IOException {
@@ -24,16 +24,16 @@ abstract class PieceInput extends InputStream {
         if (length == 0) {
             return 0;
         }
-        while (at == piece.length) {
+        while (at == chunk.length) {
             byte[] following = next();
             if (following == null) {
                 return -1;
             }
-            piece = following;
+            chunk = following;
             at = 0;
         }
-        int n = Math.min(length, piece.length - at);
-        System.arraycopy(piece, at, buffer, offset, n);
+        int n = Math.min(length, chunk.length - at);
+        System.arraycopy(chunk, at, buffer, offset, n);
         at += n;
         return n;
     }
