@@ -13,12 +13,14 @@
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId></dependency>
+    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
     <!-- Its reader and writer of messages alone. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

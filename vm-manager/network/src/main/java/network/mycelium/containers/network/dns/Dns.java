@@ -22,6 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import network.mycelium.containers.network.ServiceView;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.TextParseException;
 
 /// Resolves names for the containers of a node, by UDP and TCP.
 ///
@@ -116,21 +118,30 @@ public final class Dns implements AutoCloseable {
         Question question;
         try {
             question = Question.parse(packet);
-        } catch (IllegalArgumentException e) {
+        } catch (IOException e) {
             byte[] answer = Answer.malformed(packet);
             if (answer.length > 0) {
                 to.accept(answer);
             }
             return;
         }
-        Optional<Answer> known = zone.answer(question, client);
+        Optional<Answer> known = lookUp(question, client);
         boolean others = !settings.resolvers().isEmpty();
         if (known.isPresent() || !others) {
-            to.accept(known.orElse(Answer.of(Answer.REFUSED)).to(question, limit, others));
+            to.accept(known.orElse(Answer.of(Rcode.REFUSED)).to(question, limit, others));
         } else if (limit == PACKET) {
             Thread.ofVirtual().name("dns-forward").start(() -> to.accept(forward(question, packet, limit)));
         } else {
             to.accept(forward(question, packet, limit));
+        }
+    }
+
+    private Optional<Answer> lookUp(Question question, InetAddress client) {
+        try {
+            return zone.answer(question, client);
+        } catch (TextParseException e) {
+            LOG.log(Level.WARNING, "{0} refers to a name that is invalid in DNS: {1}", question.name(), e.getMessage());
+            return Optional.of(Answer.of(Rcode.SERVFAIL));
         }
     }
 
@@ -139,7 +150,7 @@ public final class Dns implements AutoCloseable {
             return limit == PACKET ? forwarder.byUdp(packet) : forwarder.byTcp(packet);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Nobody resolves {0}: {1}", question.name(), e.getMessage());
-            return Answer.of(Answer.FAILED).to(question, limit, true);
+            return Answer.of(Rcode.SERVFAIL).to(question, limit, true);
         }
     }
 

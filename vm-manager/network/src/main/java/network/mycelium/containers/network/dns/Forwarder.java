@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import org.xbill.DNS.Header;
 
 /// Asks the machine's resolvers what is not known here, and hands their answers on as they are.
 final class Forwarder {
@@ -69,7 +70,7 @@ final class Forwarder {
             var answer = new DatagramPacket(new byte[PACKET], PACKET);
             do {
                 socket.receive(answer);
-            } while (answer.getLength() < Question.HEADER || !Arrays.equals(answer.getData(), 0, 2, packet, 0, 2));
+            } while (answer.getLength() < Header.LENGTH || !Arrays.equals(answer.getData(), 0, 2, packet, 0, 2));
             return Arrays.copyOf(answer.getData(), answer.getLength());
         }
     }

@@ -13,11 +13,21 @@ import java.util.Set;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.network.ServiceView;
-import network.mycelium.containers.network.dns.Answer.Entry;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.PTRRecord;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.TextParseException;
+import org.xbill.DNS.Type;
 
 /// All names of services at one moment. It never changes.
 final class Zone {
     private static final String REVERSE = ".in-addr.arpa";
+    /// Seconds. It is short, because a service that is gone may come back elsewhere.
+    private static final int TTL = 5;
 
     /// What has a name: an address, and ports if it is a service or one of its ports.
     private record Host(InetAddress address, List<ServicePort> ports, String target) {}
@@ -72,27 +82,31 @@ final class Zone {
 
     /// @param client who asks: a container's own namespace need not be named
     /// @return empty if it is no name of ours
-    Optional<Answer> answer(Question question, InetAddress client) {
+    Optional<Answer> answer(Question question, InetAddress client) throws TextParseException {
+        Name owner = question.asked().getName();
         String name = question.name();
         String pointer = pointers.get(name);
         if (pointer != null) {
             return Optional.of(
-                    question.type() == Question.PTR || question.type() == Question.ANY
-                            ? new Answer(Answer.FINE, List.of(Entry.pointer(pointer + suffix)), List.of())
-                            : Answer.of(Answer.FINE));
+                    question.type() == Type.PTR || question.type() == Type.ANY
+                            ? new Answer(
+                                    Rcode.NOERROR,
+                                    List.of(new PTRRecord(owner, DClass.IN, TTL, absolute(pointer))),
+                                    List.of())
+                            : Answer.of(Rcode.NOERROR));
         }
         boolean whole = name.endsWith(suffix) || name.equals(suffix.substring(1));
         String shorter = whole ? name.substring(0, Math.max(0, name.length() - suffix.length())) : name;
         Host host = whole ? hosts.get(shorter) : find(name, client);
         if (host != null) {
-            return Optional.of(answer(question.type(), host));
+            return Optional.of(answer(owner, question.type(), host));
         }
         if (whole && above.contains(shorter)) {
-            return Optional.of(Answer.of(Answer.FINE));
+            return Optional.of(Answer.of(Rcode.NOERROR));
         }
         // Nobody outside knows a name of one word, or ours.
         boolean ours = whole || name.indexOf('.') < 0 || name.endsWith(suffix.substring(".svc".length()));
-        return ours ? Optional.of(Answer.of(Answer.UNKNOWN)) : Optional.empty();
+        return ours ? Optional.of(Answer.of(Rcode.NXDOMAIN)) : Optional.empty();
     }
 
     private Host find(String name, InetAddress client) {
@@ -101,17 +115,22 @@ final class Zone {
         return host != null ? host : hosts.get(shorter + "." + namespaces.getOrDefault(client, "default"));
     }
 
-    private Answer answer(int type, Host host) {
-        String target = host.target() + suffix;
-        List<Entry> records = new ArrayList<>();
-        List<Entry> more = new ArrayList<>();
-        if (type == Question.A || type == Question.ANY) {
-            records.add(Entry.address("", host.address()));
+    private Name absolute(String name) throws TextParseException {
+        return Name.fromString(name + suffix, Name.root);
+    }
+
+    private Answer answer(Name owner, int type, Host host) throws TextParseException {
+        List<Record> records = new ArrayList<>();
+        List<Record> more = new ArrayList<>();
+        if (type == Type.A || type == Type.ANY) {
+            records.add(new ARecord(owner, DClass.IN, TTL, host.address()));
         }
-        if (type == Question.SRV || type == Question.ANY) {
-            host.ports().forEach(port -> records.add(Entry.port(port.port(), target)));
-            more.add(Entry.address(target, host.address()));
+        if (type == Type.SRV || type == Type.ANY) {
+            Name target = absolute(host.target());
+            // Priority 0, weight 1: there is no other target.
+            host.ports().forEach(port -> records.add(new SRVRecord(owner, DClass.IN, TTL, 0, 1, port.port(), target)));
+            more.add(new ARecord(target, DClass.IN, TTL, host.address()));
         }
-        return new Answer(Answer.FINE, records, records.isEmpty() ? List.of() : more);
+        return new Answer(Rcode.NOERROR, records, records.isEmpty() ? List.of() : more);
     }
 }

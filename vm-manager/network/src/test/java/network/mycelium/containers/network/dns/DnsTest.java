@@ -170,7 +170,7 @@ class DnsTest {
         Question question;
         try {
             question = Question.parse(packet);
-        } catch (IllegalArgumentException e) {
+        } catch (IOException e) {
             byte[] answer = Answer.malformed(packet);
             if (answer.length > 0) {
                 assertThat(new Message(answer).getRcode()).isEqualTo(Rcode.FORMERR);
@@ -179,11 +179,27 @@ class DnsTest {
         }
         byte[] answer = new Zone("cluster.local", List.of())
                 .answer(question, LOOPBACK)
-                .orElse(Answer.of(Answer.REFUSED))
+                .orElse(Answer.of(Rcode.REFUSED))
                 .to(question, 512, false);
         Message read = new Message(answer);
         assertThat(read.getQuestion().getType()).isEqualTo(question.type());
-        assertThat(read.getHeader().getID()).isEqualTo(question.id());
+        assertThat(read.getHeader().getID()).isEqualTo(question.header().getID());
+    }
+
+    @Test
+    void a_name_that_is_too_long_for_dns_fails_only_its_own_query() throws Exception {
+        dns.serve(new ServiceView(
+                "n".repeat(64),
+                "shop",
+                InetAddress.ofLiteral("10.96.0.99"),
+                List.of(),
+                EndpointPolicy.DEFAULT,
+                Access.ALL,
+                0,
+                List.of()));
+        assertThat(ask(dns, "99.0.96.10.in-addr.arpa", Type.PTR, false).getRcode())
+                .isEqualTo(Rcode.SERVFAIL);
+        assertThat(answers("web.shop", Type.A)).containsExactly("10.96.0.16");
     }
 
     @Test
