@@ -299,7 +299,10 @@ class ArchitectureIT {
     }
 
     private static boolean isJdk(String name) {
-        return name.startsWith("java.") || name.startsWith("javax.") || name.isEmpty();
+        return name.startsWith("java.")
+                || name.startsWith("javax.")
+                || name.equals("com.sun.net.httpserver")
+                || name.isEmpty();
     }
 
     private interface Between {

@@ -5,13 +5,13 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.exchange.Exchange;
-import network.mycelium.ipfs.gateway.http.WebServer;
 import network.mycelium.ipfs.gateway.rpc.Rpc;
 import network.mycelium.ipfs.gateway.rpc.RpcNode;
 import network.mycelium.ipfs.gateway.web.Gateway;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.ipfs.store.Pins;
 import network.mycelium.libp2p.Host;
+import network.mycelium.support.http.WebServer;
 
 /// A node's content by HTTP: the gateway, and what the command line of Kubo asks for. Serves from when it is made until
 /// it is closed; then no thread of it is left.

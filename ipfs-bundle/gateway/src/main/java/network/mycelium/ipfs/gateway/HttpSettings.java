@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
-import network.mycelium.ipfs.gateway.http.HttpLimits;
 import network.mycelium.ipfs.gateway.web.GatewaySettings;
+import network.mycelium.support.http.HttpLimits;
 
 /// Where content and commands are served by HTTP, and what clients get.
 ///

@@ -16,7 +16,6 @@ import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.core.unixfs.FileBuilder;
 import network.mycelium.ipfs.core.unixfs.Profile;
 import network.mycelium.ipfs.exchange.Exchange;
-import network.mycelium.ipfs.gateway.http.HttpLimits;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.ipfs.store.Hold;
 import network.mycelium.libp2p.ContentRouting;
@@ -27,6 +26,7 @@ import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.provider.stores.TestStores;
+import network.mycelium.support.http.HttpLimits;
 
 /// A node's blocks in a folder, with nobody else to ask.
 public final class TestContent implements AutoCloseable {

@@ -11,10 +11,10 @@ import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.exchange.Session;
-import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.support.http.HttpException;
 
 /// The blocks of one request. Errors are those that its client is told. For one thread.
 public final class RequestBlocks implements BlockSource, AutoCloseable {

@@ -22,10 +22,9 @@ import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.core.unixfs.Metadata;
 import network.mycelium.ipfs.core.unixfs.Profile;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Time;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.Multipart;
-import network.mycelium.ipfs.gateway.http.Multipart.Part;
-import network.mycelium.ipfs.gateway.http.Query;
+import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.Query;
 
 /// `add`: files and folders, as they arrive. A folder is made when the first file comes that is not in it.
 record AddCommand(Content content) implements Command {

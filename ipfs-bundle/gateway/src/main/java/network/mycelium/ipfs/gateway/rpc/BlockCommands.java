@@ -5,12 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.Multipart;
-import network.mycelium.ipfs.gateway.http.Multipart.Part;
+import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.support.http.HttpException;
 
 /// `block`: blocks as they are.
 record BlockCommands(RpcNode node) {

@@ -12,13 +12,12 @@ import java.util.regex.Pattern;
 import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.core.ipld.DagJson;
 import network.mycelium.ipfs.core.ipld.Ipld;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.HttpRequest;
-import network.mycelium.ipfs.gateway.http.Multipart;
-import network.mycelium.ipfs.gateway.http.Multipart.Part;
-import network.mycelium.ipfs.gateway.http.Query;
+import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multibase;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.HttpRequest;
+import network.mycelium.support.http.Query;
 
 /// One command that somebody gave, and its answer: any number of values, or one stream of bytes. For one thread.
 final class Call {

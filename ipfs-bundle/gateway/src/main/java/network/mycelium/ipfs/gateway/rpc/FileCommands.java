@@ -19,9 +19,9 @@ import network.mycelium.ipfs.content.Stat;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
-import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.http.HttpException;
 
 /// `cat`, `get`, `ls`, `resolve`: reads files and directories.
 record FileCommands(Content content) {

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.ipfs.core.ipld.Ipld;
-import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.http.HttpException;
 
 /// `id`, `version`, `swarm`, `repo`: the node itself.
 record NodeCommands(RpcNode node) {

@@ -11,9 +11,9 @@ import java.util.Optional;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.dag.DagWalk;
 import network.mycelium.ipfs.core.ipld.Ipld;
-import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.ipfs.store.Pin;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.http.HttpException;
 
 /// `pin`: what is kept.
 record PinCommands(RpcNode node) {

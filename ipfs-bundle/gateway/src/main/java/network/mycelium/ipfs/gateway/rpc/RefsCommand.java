@@ -12,9 +12,9 @@ import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Links;
-import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.http.HttpException;
 
 /// `refs`: what a block links to, or all below it. Each listed block is fetched, so it also preloads content.
 record RefsCommand(Content content) implements Command {

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.ipfs.core.ipld.DagJson;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.HttpRequest;
-import network.mycelium.ipfs.gateway.http.WebServer;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.HttpRequest;
+import network.mycelium.support.http.WebServer;
 
 /// Does what the command line of Kubo asks of a node, at `/api/v0`. Whoever reaches it may add, read and remove all, so
 /// it listens on this machine alone, takes POST alone, and refuses what the pages of others send through a browser.

@@ -13,9 +13,9 @@ import network.mycelium.ipfs.content.Place;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.gateway.blocks.RequestBlocks;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.HttpRequest;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.HttpRequest;
 
 /// One request of the gateway, with the headers that all its answers share.
 ///

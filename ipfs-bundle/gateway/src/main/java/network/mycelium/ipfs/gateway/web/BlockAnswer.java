@@ -8,9 +8,9 @@ import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.unixfs.UnixFs;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
-import network.mycelium.ipfs.gateway.http.HttpException;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.http.HttpException;
 
 /// One block as it is. It is never made another format of (IPIP-0524).
 record BlockAnswer(Asked asked, Place found) {

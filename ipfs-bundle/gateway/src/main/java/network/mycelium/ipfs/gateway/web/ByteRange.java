@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import network.mycelium.ipfs.gateway.http.HttpException;
+import network.mycelium.support.http.HttpException;
 
 /// A part of a file.
 ///

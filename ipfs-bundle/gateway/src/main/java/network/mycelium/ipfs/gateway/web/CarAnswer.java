@@ -16,10 +16,10 @@ import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.core.car.CarWriter;
 import network.mycelium.ipfs.core.unixfs.UnixFs;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.Query;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.Query;
 
 /// Blocks for a client that checks them itself (ipfs/specs: trustless-gateway): those that prove where the path leads,
 /// then those of what is there. If a block is missing, the archive ends in the midst of a chunk.

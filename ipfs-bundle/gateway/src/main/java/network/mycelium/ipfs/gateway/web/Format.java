@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.HttpRequest;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.HttpRequest;
 
 /// What a client can ask for instead of the content itself.
 enum Format {

@@ -15,13 +15,13 @@ import network.mycelium.ipfs.core.unixfs.UnixFsReader;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.gateway.blocks.HotBlocks;
 import network.mycelium.ipfs.gateway.blocks.RequestBlocks;
-import network.mycelium.ipfs.gateway.http.HttpException;
-import network.mycelium.ipfs.gateway.http.HttpRequest;
-import network.mycelium.ipfs.gateway.http.WebServer;
 import network.mycelium.ipfs.gateway.web.Format.Wanted;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.http.HttpException;
+import network.mycelium.support.http.HttpRequest;
+import network.mycelium.support.http.WebServer;
 
 /// Answers `GET /ipfs/CID/path` (ipfs/specs: path-gateway, trustless-gateway): files and directories for browsers,
 /// blocks and archives for those who check them. Names that change (`/ipns`) are not known here. Safe from any

@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.support.http;
 
 import java.io.IOException;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.support.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -9,10 +9,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.mycelium.support.loop.ControlLoop;
 
 /// A server on one address, with a virtual thread for each request. Whoever is slow holds its own thread alone, and
 /// not for long. Safe from any thread.
@@ -42,8 +41,7 @@ public final class WebServer implements AutoCloseable {
     private final String name;
     private final Map<Thread, ClientWatch> threads = new ConcurrentHashMap<>();
     private final AtomicInteger serving = new AtomicInteger();
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread watch;
+    private final ControlLoop watch;
 
     private WebServer(String name, InetSocketAddress address, HttpLimits limits, Handler handler) throws IOException {
         this.name = name;
@@ -52,7 +50,7 @@ public final class WebServer implements AutoCloseable {
         this.server = HttpServer.create(address, 0);
         server.createContext("/", this::serve);
         server.setExecutor(this::execute);
-        this.watch = Thread.ofVirtual().name(name + "-watch").unstarted(this::watch);
+        this.watch = ControlLoop.every(name + "-watch", TICK, this::watch).delayed();
     }
 
     /// Listens from now on.
@@ -79,7 +77,7 @@ public final class WebServer implements AutoCloseable {
 
     /// Of the JDK's server, once for each request; it closes the connection if this throws.
     private void execute(Runnable exchange) {
-        if (closed.getCount() == 0 || threads.size() >= 2 * limits.requests()) {
+        if (watch.isClosed() || threads.size() >= 2 * limits.requests()) {
             throw new RejectedExecutionException("%s has too many connections".formatted(name));
         }
         Thread thread = Thread.ofVirtual().name(name).unstarted(() -> {
@@ -138,20 +136,14 @@ public final class WebServer implements AutoCloseable {
     }
 
     private void watch() {
-        try {
-            while (!closed.await(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
-                long now = System.nanoTime();
-                threads.values().forEach(client -> client.check(now));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        long now = System.nanoTime();
+        threads.values().forEach(client -> client.check(now));
     }
 
     /// Cuts off all that is being served, and waits for its threads.
     @Override
     public void close() {
-        closed.countDown();
+        watch.close();
         server.stop(0);
         boolean interrupted = false;
         for (Thread thread : threads.keySet()) {
@@ -160,7 +152,6 @@ public final class WebServer implements AutoCloseable {
         for (Thread thread : threads.keySet()) {
             interrupted |= !join(thread);
         }
-        interrupted |= !join(watch);
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

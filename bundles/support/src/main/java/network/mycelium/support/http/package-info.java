@@ -1,2 +1,2 @@
 /// HTTP/1.1 on the JDK's server, with a bound on what each client may take.
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.support.http;

@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.support.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,8 +11,10 @@ import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// A request and the answer to it. For the one thread that serves it.
 public final class HttpRequest {
@@ -62,6 +64,11 @@ public final class HttpRequest {
         return exchange.getRequestURI().getRawPath();
     }
 
+    /// Decoded, without the query. Unlike [#names], it keeps empty parts.
+    public String decodedPath() {
+        return exchange.getRequestURI().getPath();
+    }
+
     public Optional<String> rawQuery() {
         return Optional.ofNullable(exchange.getRequestURI().getRawQuery());
     }
@@ -77,6 +84,14 @@ public final class HttpRequest {
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
+    }
+
+    /// The first value of each header, by its name in lower case.
+    public Map<String, String> headers() {
+        Map<String, String> first = new TreeMap<>();
+        exchange.getRequestHeaders()
+                .forEach((name, values) -> first.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+        return first;
     }
 
     /// On which this was asked.

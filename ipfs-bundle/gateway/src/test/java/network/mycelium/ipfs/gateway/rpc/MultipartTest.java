@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.ipfs.gateway.rpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import network.mycelium.ipfs.gateway.http.Multipart.Part;
+import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
+import network.mycelium.support.http.HttpException;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.support.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.ipfs.gateway.rpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.support.http.HttpException;
 
 /// Files in a request (RFC 7578), one after the other, as they arrive. It holds a buffer and no file. For one thread.
 public final class Multipart {

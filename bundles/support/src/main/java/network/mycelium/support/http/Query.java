@@ -1,4 +1,4 @@
-package network.mycelium.ipfs.gateway.http;
+package network.mycelium.support.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -44,6 +44,13 @@ public final class Query {
 
     public List<String> all(String name) {
         return List.copyOf(values.getOrDefault(name, List.of()));
+    }
+
+    /// The first value of each name.
+    public Map<String, String> firstValues() {
+        Map<String, String> first = new LinkedHashMap<>();
+        values.forEach((name, all) -> first.put(name, all.getFirst()));
+        return first;
     }
 
     /// Without those that are empty.
