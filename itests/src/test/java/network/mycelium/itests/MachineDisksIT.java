@@ -47,6 +47,8 @@ class MachineDisksIT {
     static void deployable() throws Exception {
         begun = Instant.now();
         network = new ContainerNetwork(temp, NAMES.size());
+        // Only operators open a console on another node, and any node may be the one that survives.
+        network.network.operators(network.nodes, "node1", "node2");
         direct(network.nodes.getFirst(), "spores");
         network.push("guest");
         for (NodeProcess node : network.nodes) {
@@ -103,22 +105,22 @@ class MachineDisksIT {
     void a_plain_vm_is_drained_migrated_back_and_outlives_reloads() throws Exception {
         NodeProcess founder = network.nodes.getFirst();
         Path userData = Files.writeString(temp.resolve("user-data"), "#cloud-config\npassword: tulip\n");
-        network.deploy("web", "--vm", "guest", "--memory", "96", "--user-data", userData.toString());
+        network.deploy("plain", "--vm", "guest", "--memory", "96", "--user-data", userData.toString());
         assertThat(node("node1").send("network", "directives", "--json").ok().out())
                 .doesNotContain("tulip");
-        String home = awaitRow(founder, "web", row -> !row.isNull("node")).getString("node");
-        write(founder, "web", "plain");
+        String home = awaitRow(founder, "plain", row -> !row.isNull("node")).getString("node");
+        write(founder, "plain", "plain");
 
         assertThat(node(home).send("node", "maintenance", "30").ok().out()).contains("The node is drained.");
-        awaitRow(founder, "web", row -> !List.of("", home).contains(row.optString("node")));
-        assertGuestHas(founder, "web", "plain", "plain");
+        awaitRow(founder, "plain", row -> !List.of("", home).contains(row.optString("node")));
+        assertGuestHas(founder, "plain", "plain", "plain");
 
         node(home).send("node", "maintenance", "off").ok();
         await().atMost(SOON)
                 .until(() -> rows(founder, "network", "nodes").stream().allMatch(row -> row.isNull("maintenance")));
-        founder.send("vm", "migrate", "web", home).ok();
-        awaitRunning(founder, "web", home);
-        Qemus qemus = new Qemus(begun, "web");
+        founder.send("vm", "migrate", "plain", home).ok();
+        awaitRunning(founder, "plain", home);
+        Qemus qemus = new Qemus(begun, "plain");
         List<ProcessHandle> running = await().atMost(SOON).until(qemus::running, all -> all.size() == 1);
 
         direct(founder, "spores", "--set", "grace.seconds=4");
@@ -130,18 +132,18 @@ class MachineDisksIT {
                         .out()
                         .contains("0.1.1"));
         node(home).send("component", "update", "containers@0.1.1").ok();
-        awaitRunning(node(home), "web", home);
-        assertGuestHas(node(home), "web", "plain", "plain");
+        awaitRunning(node(home), "plain", home);
+        assertGuestHas(node(home), "plain", "plain", "plain");
         assertThat(qemus.running()).isEqualTo(running);
 
-        network.container("undeploy", "web").ok();
+        network.container("undeploy", "plain").ok();
         await().atMost(SOON).until(() -> qemus.running().isEmpty());
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(rows(founder, "vm", "disks", "web"))
+                .untilAsserted(() -> assertThat(rows(founder, "vm", "disks", "plain"))
                         .extracting(row -> row.getString("role"))
                         .containsExactlyInAnyOrder("current", "stale"));
-        Path exported = temp.resolve("web.raw");
-        founder.send("vm", "export", "web", exported.toString()).ok();
+        Path exported = temp.resolve("plain.raw");
+        founder.send("vm", "export", "plain", exported.toString()).ok();
         assertThat(Files.readString(exported, ISO_8859_1).indexOf("plain\n", 3000 * 4096))
                 .isEqualTo(3000 * 4096);
     }
