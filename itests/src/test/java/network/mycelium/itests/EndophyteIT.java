@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("vm")
 class EndophyteIT {
-    private static final String NAME = "shop";
+    private static final String NAME = "ticker";
     /// Numbers that a client asks for in a row.
     private static final int ROW = 50;
     /// For a machine that is protected after a start or a failure.
@@ -55,7 +56,7 @@ class EndophyteIT {
     @BeforeAll
     static void deployed() throws Exception {
         begun = Instant.now();
-        network = new ContainerNetwork(temp, 3);
+        network = Qemus.hosts(temp, 3);
         direct(network.nodes.getFirst(), "spores", "--set", "grace.seconds=4");
         network.push("guest");
         // The guest checks each of these pages twice a second, and changes a quarter of them.
@@ -100,7 +101,12 @@ class EndophyteIT {
 
         private String ask() throws IOException {
             socket.getOutputStream().write('\n');
-            return answers.readLine();
+            String answer = answers.readLine();
+            if (answer == null) {
+                throw new EOFException("%s closed the connection. The console shows: %s"
+                        .formatted(socket, network.container("logs", NAME).out()));
+            }
+            return answer;
         }
 
         void count(int times) throws IOException {

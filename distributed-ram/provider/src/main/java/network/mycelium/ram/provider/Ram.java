@@ -67,6 +67,7 @@ public final class Ram implements Replication, UnusableSettings {
                 () -> fencing,
                 () -> guests,
                 Duration.ofMillis(config.interval()));
+        node.failureTimeout(Duration.ofMillis(config.failure_timeout_millis()));
         try {
             if (!config.throttle().isBlank()) {
                 node.throttle(Throttle.parse(config.throttle()));

@@ -7,6 +7,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @ObjectClassDefinition(name = "Distributed RAM")
 @interface RamConfig {
     String PID = "network.mycelium.ram";
+    int FAILURE_TIMEOUT_MILLIS = 400;
 
     @AttributeDefinition(
             description = "Milliseconds between two epochs of a guest: its answers are held for about as long, and each"
@@ -20,4 +21,11 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
                     "How a guest is slowed whose changes wait for the link: linear FROM MOST, exponential FROM MOST"
                             + " EXPONENT, or custom FROM MOST X Y X Y ...; empty: as suits the link")
     String throttle() default "";
+
+    @AttributeDefinition(
+            description = "Milliseconds without a response after which the standby takes over a VM. Raise it on busy"
+                    + " hosts, and use the same value on all nodes",
+            min = "100",
+            max = "10000")
+    int failure_timeout_millis() default FAILURE_TIMEOUT_MILLIS;
 }

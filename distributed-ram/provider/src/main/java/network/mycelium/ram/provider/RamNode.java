@@ -66,6 +66,7 @@ final class RamNode implements AutoCloseable {
     private final Map<Long, Side> sessions = new ConcurrentHashMap<>();
     private final AutoCloseable offer;
     private volatile Optional<Throttle> throttle = Optional.empty();
+    private volatile Duration failureTimeout = Duration.ofMillis(RamConfig.FAILURE_TIMEOUT_MILLIS);
 
     /// @param guests null while nobody runs guests here
     /// @param folder where it keeps what must outlive this process
@@ -85,7 +86,8 @@ final class RamNode implements AutoCloseable {
                 new Bonds(folder.resolve("bonds")),
                 fencing,
                 members::between,
-                () -> throttle);
+                () -> throttle,
+                () -> failureTimeout.toNanos() / 1000);
         this.guests = guests;
         this.interval = interval;
         this.offer = host.handle(Opening.PROTOCOL, this::handle);
@@ -94,6 +96,11 @@ final class RamNode implements AutoCloseable {
     /// Guests whose replication begins from now on are slowed by this curve, whatever their links are like.
     void throttle(Throttle chosen) {
         throttle = Optional.of(chosen);
+    }
+
+    /// Applies to replications that start from now on.
+    void failureTimeout(Duration timeout) {
+        failureTimeout = timeout;
     }
 
     Replica replicate(Guest guest, PeerId backup, Replication.Owner owner) throws IOException {

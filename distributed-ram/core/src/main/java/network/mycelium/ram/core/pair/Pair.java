@@ -185,7 +185,7 @@ public final class Pair {
     }
 
     private boolean isSilent(long now) {
-        return now - Math.max(answered, awake) >= Math.clamp(TRIPS * trip, patience, MOST_PATIENCE);
+        return now - Math.max(answered, awake) >= Math.max(patience, Math.min(TRIPS * trip, MOST_PATIENCE));
     }
 
     /// The other asks.

@@ -31,7 +31,6 @@ import network.mycelium.ram.provider.path.Line;
 /// long, and questions are answered meanwhile. Who has the lock of the backup never takes that of this.
 public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     private static final Logger LOG = System.getLogger(BackupSession.class.getName());
-    private static final long PATIENCE = 400_000;
     private static final int TICK_MILLIS = 10;
     /// An epoch may change all memory, and some of it is sent ahead more than once.
     private static final int TIMES_MEMORY = 2;
@@ -68,7 +67,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
         this.standby = standby;
         this.copy = new Copy(standby);
         this.backup = new Backup(TIMES_MEMORY * begin.memory() + DISK, this);
-        this.pair = new Pair(PATIENCE, Long.MIN_VALUE, this::isUsable, this);
+        this.pair = new Pair(node.failureTimeoutMicros().getAsLong(), Long.MIN_VALUE, this::isUsable, this);
         this.questions = new Questions(node, primary, begin.session(), this::answered);
         this.fence = new GuestFence(begin.guest(), node, this::locked);
     }

@@ -20,9 +20,6 @@ import network.mycelium.ram.provider.path.Target;
 /// A guest that runs here and has its copy elsewhere. All state is guarded by this.
 public final class PrimarySession implements Side, Replica, Sending.Listener, Pair.Effects {
     private static final Logger LOG = System.getLogger(PrimarySession.class.getName());
-    /// It asks for the fence a little before the backup does: to go on where one is costs least.
-    private static final long PATIENCE = 300_000;
-
     private static final int TICK_MILLIS = 10;
     /// Before a disk that took nothing is tried again.
     private static final long AGAIN = 1_000_000;
@@ -80,7 +77,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     public synchronized PrimarySession reclaim() {
         guest.output().hold();
         state = "waits for the backup";
-        pair = new Pair(PATIENCE, Long.MIN_VALUE, () -> true, this);
+        pair = new Pair(timeoutMicros(), Long.MIN_VALUE, () -> true, this);
         pair.keep();
         epochs.staysPaused();
         questions.start();
@@ -119,7 +116,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         if (pair == null) {
             // From here on the backup may have a state to go on from.
             node.bonds().add(guest.name(), begin.session(), backup);
-            pair = new Pair(PATIENCE, now, () -> true, this);
+            pair = new Pair(timeoutMicros(), now, () -> true, this);
             questions.start();
         }
     }
@@ -346,5 +343,10 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
             sending.close();
             questions.close();
         }
+    }
+
+    /// Shorter than the standby's, so that the primary requests the fence first: staying in place costs least.
+    private long timeoutMicros() {
+        return node.failureTimeoutMicros().getAsLong() * 3 / 4;
     }
 }

@@ -2,6 +2,7 @@ package network.mycelium.ram.provider.session;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.libp2p.Host;
@@ -19,4 +20,5 @@ public record SessionContext(
         Bonds bonds,
         Supplier<Fencing> fencing,
         Supplier<List<PeerId>> between,
-        Supplier<Optional<Throttle>> throttle) {}
+        Supplier<Optional<Throttle>> throttle,
+        LongSupplier failureTimeoutMicros) {}
