@@ -2,6 +2,7 @@ package network.mycelium.storage.provider.command;
 
 import static network.mycelium.node.command.ValueType.SIZE;
 
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.StoreAdmin.Store;
+import network.mycelium.storage.provider.stores.StoreMaintenance;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -27,9 +29,11 @@ public final class StoreCommands implements CommandGroup {
     private static final String EXAMPLE = "network.mycelium.ipfs blocks";
 
     private final StoreAdmin admin;
+    private final StoreRemoval removal;
 
     @Activate
-    public StoreCommands(@Reference StoreAdmin admin) {
+    public StoreCommands(@Reference StoreAdmin admin, @Reference StoreMaintenance maintenance) {
+        this.removal = new StoreRemoval(admin, maintenance, InstantSource.system());
         this.admin = admin;
     }
 
@@ -52,11 +56,19 @@ public final class StoreCommands implements CommandGroup {
                 ofStore("compact", "Free the disk space of a store's deleted entries")
                         .example(EXAMPLE)
                         .runs(a -> compact(a.text("BUNDLE"), a.text("STORE"))),
-                Command.named("remove", "Delete one closed store, or all stores of a bundle")
+                Command.named("remove", "Remove one closed store, or all stores of a bundle")
+                        .details("The files are kept for `storage restore` until --purge deletes them.")
                         .argument("BUNDLE", BUNDLE)
                         .argument("[STORE]", "The store. Default: all stores of the bundle")
+                        .option("--purge", "Delete the files permanently")
+                        .option("--yes", "Do not ask before --purge")
                         .example("network.mycelium.ipfs")
-                        .runs(this::remove));
+                        .runs((a, out) -> removal.remove(a, out)),
+                Command.named("restore", "Restore removed stores")
+                        .argument("BUNDLE", "The name removed.TIME.BUNDLE that `storage list` shows")
+                        .argument("[STORE]", "The store. Default: all stores with that name")
+                        .example("removed.20260131-120000000.network.mycelium.ipfs")
+                        .runs(a -> removal.restore(a)));
     }
 
     private static CommandBuilder ofStore(String name, String summary) {
@@ -116,19 +128,5 @@ public final class StoreCommands implements CommandGroup {
     private Object compact(String bundle, String store) {
         long given = admin.compact(bundle, store);
         return new Shown("%d bytes were freed.".formatted(given), Map.of("bytes", given));
-    }
-
-    private Object remove(Arguments a) {
-        int removed = 1;
-        if (a.words().size() == 2) {
-            admin.remove(a.word(0), a.word(1));
-        } else {
-            removed = admin.removeAll(a.word(0));
-            if (removed == 0) {
-                throw new IllegalArgumentException(
-                        "No bundle %s keeps anything here; `storage list` shows those that do.".formatted(a.word(0)));
-            }
-        }
-        return new Shown("%d stores were removed.".formatted(removed), Map.of("removed", removed));
     }
 }

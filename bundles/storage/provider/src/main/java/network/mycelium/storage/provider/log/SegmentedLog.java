@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongSupplier;
 import network.mycelium.storage.DamagedException;
@@ -360,6 +361,11 @@ public final class SegmentedLog implements Log, AutoCloseable {
         all.forEach(segment ->
                 segment.damage().stream().filter(d -> d.last() >= first).forEach(damage::add));
         return damage;
+    }
+
+    /// Why it refuses writes until it is opened again, if so.
+    public Optional<String> failure() {
+        return Optional.of(broken).filter(why -> !why.isEmpty());
     }
 
     @Override

@@ -77,7 +77,9 @@ sealed interface OpenStore {
 
         @Override
         public List<String> problems() {
-            return words(log.damage());
+            List<String> problems = new ArrayList<>(words(log.damage()));
+            log.failure().ifPresent(problems::add);
+            return problems;
         }
 
         @Override

@@ -163,6 +163,17 @@ record StoreFolder(Path root, String bundle, String name) {
         erase(gone);
         AtomicFiles.move(path(), gone);
         erase(gone);
+        removeEmptyBundle();
+    }
+
+    void moveTo(StoreFolder target) throws IOException {
+        AtomicFiles.createFolders(target.path().getParent());
+        AtomicFiles.move(path(), target.path());
+        AtomicFiles.sync(path().getParent());
+        removeEmptyBundle();
+    }
+
+    private void removeEmptyBundle() throws IOException {
         Path folder = root.resolve(bundle);
         if (isEmpty(folder)) {
             AtomicFiles.delete(folder);

@@ -25,7 +25,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /// All stores, in `data/stores` of the node home. Nothing is read or written before somebody asks.
 @Component
-public final class StoreRegistry implements StoreAdmin {
+public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
     /// Finds this one among all services of its kind.
     static final String IT = "(component.name=network.mycelium.storage.provider.stores.StoreRegistry)";
 
@@ -335,5 +335,39 @@ public final class StoreRegistry implements StoreAdmin {
         } catch (IOException e) {
             throw new StorageException("The stores in %s cannot be listed: %s".formatted(root, e), e);
         }
+    }
+
+    @Override
+    public synchronized void move(String bundle, List<String> names, String to) {
+        for (String name : names) {
+            StoreFolder folder = existing(bundle, name);
+            Held held = open.get(key(folder));
+            if (held != null) {
+                throw inUse(folder, held);
+            }
+            var target = new StoreFolder(root, to, name);
+            if (target.exists()) {
+                throw new StorageException(
+                        "%s exists. Remove it first: `storage remove %s %s`.".formatted(target.title(), to, name),
+                        null);
+            }
+        }
+        for (String name : names) {
+            var folder = new StoreFolder(root, bundle, name);
+            try {
+                folder.moveTo(new StoreFolder(root, to, name));
+                LOG.log(Level.INFO, "moved the store {0} from {1} to {2}", name, bundle, to);
+            } catch (IOException e) {
+                throw folder.failed("cannot be moved", e);
+            }
+        }
+    }
+
+    @Override
+    public synchronized Map<String, List<String>> damage() {
+        Map<String, List<String>> damage = new TreeMap<>();
+        open.forEach((key, held) -> damage.put(key.replace('/', ' '), held.store().problems()));
+        damage.values().removeIf(List::isEmpty);
+        return damage;
     }
 }

@@ -9,11 +9,12 @@ import network.mycelium.node.Fakes;
 import network.mycelium.node.TestCommands;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.StoreAdmin.Store;
+import network.mycelium.storage.provider.stores.StoreMaintenance;
 import org.junit.jupiter.api.Test;
 
 class StoreCommandsTest {
     private final Map<String, Fakes.Method> admin = new HashMap<>();
-    private final StoreCommands commands = new StoreCommands(Fakes.of(StoreAdmin.class, admin));
+    private final StoreCommands commands = new StoreCommands(Fakes.of(StoreAdmin.class, admin), Fakes.of(StoreMaintenance.class, Map.of()));
     private final TestCommands shell = new TestCommands(commands);
 
     @Test
@@ -45,14 +46,5 @@ class StoreCommandsTest {
         admin.put("scrub", a -> List.of("record 7 is damaged"));
         assertThat(shell.run("storage", "scrub", "votes", "log"))
                 .matches(answer -> answer.exit() == 1 && answer.err().contains("record 7 is damaged"));
-    }
-
-    @Test
-    void one_store_is_removed_or_all_of_a_bundle() {
-        admin.put("remove", a -> null);
-        admin.put("removeAll", a -> a.getFirst().equals("votes") ? 2 : 0);
-        assertThat(shell.run("storage", "remove", "votes", "log").out()).contains("1 stores");
-        assertThat(shell.run("storage", "remove", "votes").out()).contains("2 stores");
-        assertThat(shell.run("storage", "remove", "nobody").err()).contains("No bundle nobody keeps anything here");
     }
 }
