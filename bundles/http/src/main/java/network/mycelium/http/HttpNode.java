@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,6 +145,12 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         List<Problem> problems = new ArrayList<>();
         Optional.ofNullable(problem).ifPresent(problems::add);
         Optional.ofNullable(certificates).flatMap(Certificates::problem).ifPresent(problems::add);
+        Optional.ofNullable(certificates).flatMap(used -> used.expiry(Instant.now())).ifPresent(problems::add);
+        tokens.expiring()
+                .forEach(token -> problems.add(new Problem(
+                        "the token %s expires at %s".formatted(token.name(), token.expires().orElseThrow()),
+                        "give its client a new one (`http token new`), then run `http token revoke %s`"
+                                .formatted(token.id()))));
         if (tokens.damaged() > 0) {
             problems.add(new Problem(
                     "%d lines of state/http/tokens cannot be read; those tokens are refused."

@@ -27,6 +27,9 @@ public final class Tokens {
     static final String PREFIX = "mycelium-http-";
     /// At most; then some must be revoked.
     static final int MAX = 256;
+    /// How long before its end a token is reported.
+    private static final Duration NOTICE = Duration.ofDays(7);
+
     private static final int BYTES = 32;
     private static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,63}";
 
@@ -88,6 +91,15 @@ public final class Tokens {
 
     public List<Token> list() {
         return content.tokens();
+    }
+
+    /// The tokens that end within a week. One that was made for two weeks or less is meant to end, and is left out.
+    public List<Token> expiring() {
+        Instant now = clock.instant();
+        return list().stream()
+                .filter(token -> !token.hasExpired(now) && token.hasExpired(now.plus(NOTICE)))
+                .filter(token -> !token.hasExpired(token.made().plus(NOTICE.multipliedBy(2))))
+                .toList();
     }
 
     /// Lines of the file that cannot be read.

@@ -21,6 +21,7 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -36,6 +37,9 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 public final class Certificates implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Certificates.class.getName());
     private static final Duration LOOK = Duration.ofSeconds(2);
+    /// How long before its end the certificate is reported, or a fifth of its life if that is shorter.
+    private static final Duration NOTICE = Duration.ofDays(14);
+
     private static final int MAX_BYTES = 256 << 10;
     /// Of a key store in memory only.
     private static final String PASSWORD = "memory";
@@ -47,6 +51,7 @@ public final class Certificates implements AutoCloseable {
             ControlLoop.every("http certificate", LOOK, this::look).delayed();
     private String seen;
     private volatile String fingerprint;
+    private volatile X509Certificate used;
     private volatile String problem;
 
     public Certificates(Path certificate, Path key) throws IOException, GeneralSecurityException {
@@ -95,6 +100,19 @@ public final class Certificates implements AutoCloseable {
                         "Put a certificate and its key into %s and %s.".formatted(certificate, key)));
     }
 
+    /// Present if the certificate in use has ended, or ends soon.
+    public Optional<Problem> expiry(Instant now) {
+        X509Certificate present = used;
+        Instant end = present.getNotAfter().toInstant();
+        Duration fifth = Duration.between(present.getNotBefore().toInstant(), end).dividedBy(5);
+        if (now.plus(fifth.compareTo(NOTICE) < 0 ? fifth : NOTICE).isBefore(end)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                "the TLS certificate %s at %s".formatted(now.isBefore(end) ? "expires" : "expired", end),
+                "renew %s; if the node created that file, delete it and restart the node".formatted(certificate)));
+    }
+
     private void look() {
         try {
             String now = stamp();
@@ -126,6 +144,7 @@ public final class Certificates implements AutoCloseable {
         var store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry("server", own, PASSWORD.toCharArray(), chain.toArray(Certificate[]::new));
+        used = chain.getFirst();
         fingerprint = HexFormat.ofDelimiter(":")
                 .withUpperCase()
                 .formatHex(MessageDigest.getInstance("SHA-256")

@@ -92,4 +92,15 @@ class TokensTest {
         Files.writeString(file, "something else\n");
         assertThatThrownBy(() -> at(NOW)).hasMessageContaining("does not begin with");
     }
+
+    @Test
+    void a_long_lived_token_is_reported_in_its_last_week() throws Exception {
+        Token grafana = at(NOW).make("grafana", Access.READ_ONLY, Optional.of(Duration.ofDays(90))).token();
+        at(NOW).make("visitor", Access.READ_ONLY, Optional.of(Duration.ofDays(1)));
+        at(NOW).make("endless", Access.READ_ONLY, Optional.empty());
+        assertThat(at(NOW).expiring()).isEmpty();
+        assertThat(at(NOW.plus(Duration.ofDays(82))).expiring()).isEmpty();
+        assertThat(at(NOW.plus(Duration.ofDays(83))).expiring()).containsExactly(grafana);
+        assertThat(at(NOW.plus(Duration.ofDays(90))).expiring()).isEmpty();
+    }
 }

@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +57,17 @@ class CertificatesTest {
             await().until(() -> used.fingerprint().equals(other.fingerprint())
                     && used.problem().isEmpty());
             used.factory().stop();
+        }
+    }
+
+    @Test
+    void the_end_of_a_certificate_is_reported_two_weeks_ahead() throws Exception {
+        Instant made = Instant.parse("2026-01-01T00:00:00Z");
+        try (var used = Certificates.selfSigned(home, Clock.fixed(made, ZoneOffset.UTC))) {
+            assertThat(used.expiry(made.plus(Duration.ofDays(3635)))).isEmpty();
+            assertThat(used.expiry(made.plus(Duration.ofDays(3637))).orElseThrow().problem())
+                    .isEqualTo("the TLS certificate expires at 2035-12-30T00:00:00Z");
+            assertThat(used.expiry(made.plus(Duration.ofDays(3651))).orElseThrow().problem()).contains("expired");
         }
     }
 }

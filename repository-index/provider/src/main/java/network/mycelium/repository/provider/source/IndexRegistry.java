@@ -8,13 +8,16 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import network.mycelium.node.health.HealthCheck;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -39,8 +42,11 @@ import org.osgi.service.component.annotations.Deactivate;
 /// Indexes are read when first needed, or in the background after boot, from the copy on this node if there is one: a
 /// node starts without its sources.
 @Component
-public final class IndexRegistry implements RepositoryIndex {
+public final class IndexRegistry implements RepositoryIndex, HealthCheck {
     private static final Logger LOG = System.getLogger(IndexRegistry.class.getName());
+
+    /// How long before its end a web index is reported.
+    private static final Duration NOTICE = Duration.ofDays(14);
 
     /// What is known of a source's index.
     ///
@@ -129,6 +135,29 @@ public final class IndexRegistry implements RepositoryIndex {
     private static String expired(TrustedSource source, Instant when) {
         return "The index at %s holds until %s only, so nothing new is loaded from it. Its publisher renews it with `repo publish`; if that was done, somebody holds newer ones back, or this node's clock is wrong."
                 .formatted(source.location(), when);
+    }
+
+    @Override
+    public String name() {
+        return "indexes";
+    }
+
+    /// Reports web indexes that have ended or end soon. It reads no source, so that a slow one cannot delay it.
+    @Override
+    public Finding look() {
+        List<Problem> problems = new ArrayList<>();
+        List<TrustedSource> all = sources.all();
+        for (TrustedSource source : all) {
+            Instant end = held.getOrDefault(source.location(), Held.none("")).expires();
+            if (!source.isFile() && !clock.instant().plus(NOTICE).isBefore(end)) {
+                problems.add(new Problem(
+                        "the index at %s %s at %s; from then on nothing new is loaded from it"
+                                .formatted(source.location(), isExpired(source, end) ? "expired" : "expires", end),
+                        "run `repo refresh`. If the date stays, its publisher must run `repo publish` again;"
+                                + " `repo remove` drops a source that is no longer needed"));
+            }
+        }
+        return new Finding(all.size() + " trusted", problems);
     }
 
     @Override

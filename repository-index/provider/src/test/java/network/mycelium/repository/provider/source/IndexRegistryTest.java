@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -135,6 +136,25 @@ class IndexRegistryTest {
         assertThat(registry.refresh().getFirst().problem()).isEmpty();
         assertThat(names(registry)).containsExactly("a");
         assertThat(names(registry())).as("after a restart").containsExactly("a");
+    }
+
+    @Test
+    void health_reports_a_web_index_from_two_weeks_before_its_end_until_it_is_renewed() throws Exception {
+        URI folder = repositories.publish("r", START.plus(Duration.ofDays(90)), repositories.bundle("a", "1.0.0"));
+        IndexRegistry registry = registry();
+        registry.add(web("r"), Optional.of(repositories.id("r")));
+        registry.add(folder, Optional.of(repositories.id("r")));
+        now = START.plus(Duration.ofDays(75));
+        assertThat(registry.look().problems()).isEmpty();
+        now = START.plus(Duration.ofDays(76));
+        assertThat(registry.look().problems())
+                .singleElement()
+                .matches(one -> one.problem().contains(web("r") + " expires at 2027-02-22T12:00:00Z"));
+        now = START.plus(Duration.ofDays(90));
+        assertThat(registry.look().problems().getFirst().problem()).contains("expired at");
+        repositories.publish("r", START.plus(Duration.ofDays(180)));
+        registry.refresh();
+        assertThat(registry.look().problems()).isEmpty();
     }
 
     @Test
