@@ -3,6 +3,7 @@ package network.mycelium.bft.core;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
+import network.mycelium.bft.core.message.Message;
 import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.bft.core.vote.NodeSignatures;
 import network.mycelium.bft.core.vote.Subject;
@@ -43,5 +44,12 @@ public final class Votes {
         List<Vote> votes =
                 IntStream.of(signers).mapToObj(signer -> vote(signer, subject)).toList();
         return new Certificate(subject, votes);
+    }
+
+    /// A Byzantine validator keeps voting although it is shown votes that its journal lacks.
+    public static Message withoutReminder(Message message) {
+        return message instanceof Message.Standing standing
+                ? new Message.Standing(standing.view(), standing.decided(), standing.abstains())
+                : message;
     }
 }

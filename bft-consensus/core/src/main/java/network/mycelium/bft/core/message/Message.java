@@ -27,9 +27,15 @@ public sealed interface Message {
     /// @param view in which the sender is
     /// @param decided the view of its last final block
     /// @param abstains whether it is a validator that lost its journal; for status alone
-    record Standing(long view, long decided, boolean abstains) implements Message {
+    /// @param reminder the receiver's own latest vote, by which it can tell that its disk was rolled back. With it,
+    ///     `view` and `decided` repeat what the receiver reported
+    record Standing(long view, long decided, boolean abstains, Optional<Vote> reminder) implements Message {
         public Standing(long view, long decided) {
             this(view, decided, false);
+        }
+
+        public Standing(long view, long decided, boolean abstains) {
+            this(view, decided, abstains, Optional.empty());
         }
     }
 

@@ -40,9 +40,13 @@ public final class MessageCodec {
                 m.block().ifPresent(block -> body.message(1, VoteCodec.block(block)));
                 yield out.message(3, body.message(3, VoteCodec.certificate(m.certificate())));
             }
-            case Standing m -> out.message(4, numbers(m.view(), m.decided(), m.abstains() ? 1 : 0));
-            case Fetch m -> out.message(5, numbers(m.first(), m.last(), 0));
-            case CatchUp m -> out.message(6, numbers(m.height(), m.snapshot(), m.offset()));
+            case Standing m -> {
+                var body = new ProtoWriter();
+                m.reminder().ifPresent(vote -> body.message(2, VoteCodec.vote(vote)));
+                yield out.message(4, numbers(body, m.view(), m.decided(), m.abstains() ? 1 : 0));
+            }
+            case Fetch m -> out.message(5, numbers(new ProtoWriter(), m.first(), m.last(), 0));
+            case CatchUp m -> out.message(6, numbers(new ProtoWriter(), m.height(), m.snapshot(), m.offset()));
             case Decided m -> {
                 var body = new ProtoWriter();
                 m.blocks().forEach(block -> body.message(1, VoteCodec.block(block)));
@@ -61,8 +65,7 @@ public final class MessageCodec {
         return whole.toBytes();
     }
 
-    private static ProtoWriter numbers(long first, long second, long third) {
-        var out = new ProtoWriter();
+    private static ProtoWriter numbers(ProtoWriter out, long first, long second, long third) {
         Fields.put(out, 4, first);
         Fields.put(out, 5, second);
         Fields.put(out, 6, third);
@@ -132,7 +135,7 @@ public final class MessageCodec {
                 case 1 -> new Propose(block(), vote());
                 case 2 -> new Cast(vote());
                 case 3 -> new Certified(certificate(), blocks.isEmpty() ? Optional.empty() : Optional.of(block()));
-                case 4 -> new Standing(first, second, third != 0);
+                case 4 -> new Standing(first, second, third != 0, Optional.ofNullable(vote));
                 case 5 -> new Fetch(first, second);
                 case 6 -> new CatchUp(first, second, third);
                 case 7 -> new Decided(blocks, certificate());

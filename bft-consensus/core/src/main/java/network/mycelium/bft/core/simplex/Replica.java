@@ -14,6 +14,7 @@ import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.bft.core.vote.Kind;
 import network.mycelium.bft.core.vote.LeaderSchedule;
 import network.mycelium.bft.core.vote.Signatures;
+import network.mycelium.bft.core.vote.Signatures.Signed;
 import network.mycelium.bft.core.vote.Subject;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.bft.core.vote.Vote;
@@ -23,7 +24,6 @@ import network.mycelium.bft.core.vote.Vote;
 final class Replica {
     final Validators validators;
     final int self;
-    final boolean votes;
     final LeaderSchedule schedule;
     final SimplexConfig config;
     final Application application;
@@ -32,6 +32,11 @@ final class Replica {
     final Journal journal;
     final Chain chain;
     final Rounds rounds;
+    /// Becomes false if the journal turns out to lack a vote.
+    boolean votes;
+    /// No vote that the journal has or had is of a later view.
+    long promised;
+
     long view = 1;
     long now;
     /// The latest final block that this node knows of and cannot yet reach, or null.
@@ -94,8 +99,14 @@ final class Replica {
     Vote promise(Subject subject) {
         var vote = new Vote(subject, self, signatures.sign(subject.signingInput(validators.epoch())));
         rounds.of(subject.view()).promise(vote);
+        promised = Math.max(promised, subject.view());
         journal.write(new Promised(vote));
         return vote;
+    }
+
+    boolean isSigned(Vote vote) {
+        byte[] message = vote.subject().signingInput(validators.epoch());
+        return signatures.verify(List.of(new Signed(validators.keys().get(vote.signer()), message, vote.signature())));
     }
 
     /// Takes a block that a leader signed or a quorum certified.

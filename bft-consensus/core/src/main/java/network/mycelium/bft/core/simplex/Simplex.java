@@ -85,6 +85,9 @@ public final class Simplex {
 
         /// A peer did what no correct one does, without a proof of it.
         void distrust(int peer, String why);
+
+        /// A peer has shown a vote of this validator that its journal lacks. It votes no more in this epoch.
+        default void rolledBack(long view) {}
     }
 
     /// @param leader of this view
@@ -100,6 +103,7 @@ public final class Simplex {
     private final CatchUp catchUp;
     private final Snapshots snapshots;
     private final Pacemaker pacemaker;
+    private final RollbackDetector rollbacks;
 
     /// @param first the state with which the epoch begins
     /// @param journal what this validator wrote until now, in order; it is read twice. What became final in it,
@@ -129,6 +133,8 @@ public final class Simplex {
         this.catchUp = new CatchUp(replica, snapshots);
         replica.view = start.block().view() + 1;
         journal.forEach(this::replay);
+        replica.promised = Math.max(replica.promised, chain.tip().view());
+        this.rollbacks = new RollbackDetector(replica);
         this.pacemaker = new Pacemaker(replica, voter, resolver);
     }
 
@@ -150,6 +156,7 @@ public final class Simplex {
             when r.vote().subject().view() > tip -> {
                 Round round = replica.rounds.of(r.vote().subject().view());
                 round.promise(r.vote());
+                replica.promised = Math.max(replica.promised, round.view);
                 round.add(r.vote(), true);
             }
             default -> {}
@@ -188,17 +195,24 @@ public final class Simplex {
         switch (message) {
             case Propose m -> {
                 pacemaker.heard(from, m.block().view());
+                if (m.vote().signer() == from && from < replica.validators.size()) {
+                    rollbacks.saw(m.vote());
+                }
                 voter.receive(from, m);
             }
             case Cast m
             when m.vote().signer() == from && from < replica.validators.size() -> {
                 pacemaker.heard(from, m.vote().subject().view());
+                rollbacks.saw(m.vote());
                 voter.count(m.vote(), false);
             }
             case Cast m -> replica.output.distrust(from, "it sent a vote that is not its own, or is no validator");
             case Certified m -> receive(from, m);
+            case Standing m when m.reminder().isPresent() -> rollbacks.reminded(m.reminder().get());
             case Standing m -> {
                 pacemaker.heard(from, m.view());
+                // Before the certificates, which would let it vote in later views.
+                rollbacks.remind(from, m);
                 pacemaker.receive(from, m);
             }
             case Fetch m -> resolver.answer(from, m);

@@ -13,7 +13,6 @@ import network.mycelium.bft.core.message.Message.Propose;
 import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.bft.core.vote.Evidence;
 import network.mycelium.bft.core.vote.Kind;
-import network.mycelium.bft.core.vote.Signatures.Signed;
 import network.mycelium.bft.core.vote.Subject;
 import network.mycelium.bft.core.vote.Vote;
 import network.mycelium.identity.core.wire.Hash;
@@ -47,7 +46,7 @@ final class Voter {
         if (vote.signer() != replica.schedule.leader(block.view())
                 || !vote.subject().equals(new Subject(Kind.NOTARIZE, block.view(), block.hash()))
                 || block.payload().length > replica.config.blockBytes()
-                || !isSigned(vote)) {
+                || !replica.isSigned(vote)) {
             replica.output.distrust(from, "it sent a proposal for view " + block.view() + " that is none");
             return;
         }
@@ -57,12 +56,6 @@ final class Voter {
             replica.accept(block);
         }
         count(vote, true);
-    }
-
-    private boolean isSigned(Vote vote) {
-        byte[] message = vote.subject().signingInput(replica.validators.epoch());
-        return replica.signatures.verify(
-                List.of(new Signed(replica.validators.keys().get(vote.signer()), message, vote.signature())));
     }
 
     private boolean isOutside(long view) {

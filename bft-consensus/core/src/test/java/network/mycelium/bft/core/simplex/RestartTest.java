@@ -15,8 +15,10 @@ import network.mycelium.bft.core.message.Message.Cast;
 import network.mycelium.bft.core.message.Message.CatchUp;
 import network.mycelium.bft.core.message.Message.Certified;
 import network.mycelium.bft.core.message.Message.Decided;
+import network.mycelium.bft.core.message.Message.Standing;
 import network.mycelium.bft.core.vote.Kind;
 import network.mycelium.bft.core.vote.Subject;
+import network.mycelium.bft.core.vote.Vote;
 import org.junit.jupiter.api.Test;
 
 /// What a validator knows of its promises after it stopped at any moment.
@@ -79,5 +81,49 @@ class RestartTest {
 
         decide(after, blocks.subList(60, 120));
         assertThat(after.journal).anyMatch(Saved.class::isInstance);
+    }
+
+    private static Standing reminder(Vote vote) {
+        return new Standing(1, 0, false, Optional.of(vote));
+    }
+
+    @Test
+    void a_validator_that_is_shown_a_vote_that_its_journal_lacks_abstains_also_after_a_restart() {
+        var before = new Lone();
+        List<JournalRecord> snapshot = List.copyOf(before.journal);
+        before.hears(1, new Cast(Lone.vote(1, Subject.nullify(1))));
+        Vote given = Lone.vote(0, Subject.nullify(1));
+        assertThat(before.votes()).containsExactly(given.subject());
+
+        var restarted = new Lone(SimplexConfig.DEFAULT, before.journal);
+        restarted.hears(2, reminder(given));
+        restarted.hears(2, reminder(Lone.vote(2, Subject.nullify(9))));
+        restarted.hears(2, reminder(new Vote(Subject.nullify(9), 0, given.signature())));
+        assertThat(restarted.status().votes()).as("a known, a foreign and a forged vote").isTrue();
+
+        var rolledBack = new Lone(SimplexConfig.DEFAULT, snapshot);
+        rolledBack.hears(2, reminder(given));
+        Block block = Lone.decided(1).blocks().getFirst();
+        var notarization = Lone.certificate(new Subject(Kind.NOTARIZE, 1, block.hash()));
+        rolledBack.hears(1, new Certified(notarization, Optional.of(block)));
+        assertThat(rolledBack.votes()).as("finalizing view 1 would contradict its lost vote").isEmpty();
+        assertThat(new Lone(SimplexConfig.DEFAULT, rolledBack.journal).status().votes()).isFalse();
+    }
+
+    @Test
+    void a_validator_that_reports_an_old_position_is_reminded_of_its_latest_vote() {
+        var peer = new Lone();
+        peer.hears(1, Lone.decided(1, 2));
+        peer.hears(2, new Standing(3, 2));
+        peer.hears(3, new Standing(1, 0));
+        peer.hears(3, reminder(Lone.vote(0, Subject.nullify(2))));
+        assertThat(peer.sent)
+                .filteredOn(sent -> sent.message() instanceof Standing standing && standing.reminder().isPresent())
+                .singleElement()
+                .satisfies(sent -> {
+                    Vote vote = ((Standing) sent.message()).reminder().orElseThrow();
+                    assertThat(List.of(sent.to(), vote.signer())).containsExactly(3, 3);
+                    assertThat(vote.subject().view()).isEqualTo(2);
+                });
     }
 }

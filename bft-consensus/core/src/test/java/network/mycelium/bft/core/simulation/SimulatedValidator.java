@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.bft.core.Votes;
 import network.mycelium.bft.core.chain.Block;
 import network.mycelium.bft.core.chain.Chain.Decided;
 import network.mycelium.bft.core.chain.Snapshot;
@@ -106,7 +107,8 @@ final class SimulatedValidator implements Simplex.Output {
     }
 
     void receive(int from, Message message) {
-        machine.receive(() -> turn(() -> simplex.receive(from, message, now())));
+        Message heard = isHonest() ? message : Votes.withoutReminder(message);
+        machine.receive(() -> turn(() -> simplex.receive(from, heard, now())));
     }
 
     /// Somebody asks to order a number.

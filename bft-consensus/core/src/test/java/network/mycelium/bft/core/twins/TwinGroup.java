@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.bft.core.Votes;
 import network.mycelium.bft.core.chain.Block;
 import network.mycelium.bft.core.chain.Chain.Decided;
 import network.mycelium.bft.core.chain.Snapshot;
@@ -91,7 +92,7 @@ final class TwinGroup {
         arriving = sent;
         sent = before;
         for (Delivery delivery : arriving) {
-            processes[delivery.to()].simplex.receive(delivery.from(), delivery.message(), now);
+            processes[delivery.to()].simplex.receive(delivery.from(), Votes.withoutReminder(delivery.message()), now);
         }
         arriving.clear();
         for (TwinProcess process : processes) {

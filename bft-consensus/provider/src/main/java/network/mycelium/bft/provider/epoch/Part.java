@@ -50,7 +50,7 @@ public final class Part {
 
     /// Whether it votes. A validator that lost its journal does not until a charter names it anew, with another key.
     public boolean votes() {
-        return votes;
+        return votes && !validator.isRolledBack();
     }
 
     boolean hasDecided() {

@@ -70,6 +70,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
     private final ValidatorActivity activity;
     private final Thread thread;
     private volatile String stopped = "";
+    private volatile boolean rolledBack;
     /// The view of the last final block that was reported to the listener.
     private long decidedView;
 
@@ -272,6 +273,23 @@ public final class Validator implements Simplex.Output, AutoCloseable {
     @Override
     public void distrust(int peer, String why) {
         LOG.log(Level.WARNING, "validator {0} of epoch {1} does what no correct one does: {2}", peer, name, why);
+    }
+
+    @Override
+    public void rolledBack(long view) {
+        rolledBack = true;
+        LOG.log(
+                Level.ERROR,
+                "another validator has a vote of this node for view {0} of epoch {1} that its journal lacks: its disk"
+                        + " was rolled back, or a copy of it runs. It votes no more until a charter names it with"
+                        + " another key",
+                view,
+                name);
+    }
+
+    /// Whether it found since its start that its journal lacks votes.
+    public boolean isRolledBack() {
+        return rolledBack;
     }
 
     /// Leaves the journal as it is; this node can go on with it.

@@ -58,7 +58,7 @@ public final class ValidatorActivity {
             stuckAt[from] = NEVER;
         }
         heard[from] = now;
-        if (message instanceof Message.Standing standing) {
+        if (message instanceof Message.Standing standing && standing.reminder().isEmpty()) {
             abstains[from] = standing.abstains();
             long at = standing.decided() < decided ? standing.decided() : NEVER;
             if (at != stuckAt[from]) {

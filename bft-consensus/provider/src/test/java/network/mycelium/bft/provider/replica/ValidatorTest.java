@@ -108,6 +108,39 @@ class ValidatorTest {
         }
     }
 
+    @Test
+    void a_validator_whose_whole_disk_was_rolled_back_abstains_and_the_others_see_it() throws Exception {
+        try (var all = new TestValidators(folder, 4, SimplexConfig.DEFAULT)) {
+            order(all, 1, 2);
+            all.kill(3);
+            Path journal = all.folder(3, "journal");
+            Path snapshot = Files.createDirectory(folder.resolve("snapshot"));
+            copy(journal, snapshot);
+            all.start(3);
+            // Now no block is final without its vote.
+            all.kill(2);
+            order(all, 3, 5);
+            assertThat(all.get(3).status().votes()).isTrue();
+            all.kill(3);
+            delete(journal);
+            copy(snapshot, journal);
+
+            all.start(3);
+            await().atMost(SOON).until(() -> all.get(3).validator.isRolledBack());
+            all.start(2);
+            order(all, 6, 7);
+            await().atMost(SOON).until(() -> all.get(0).validator.activity(3) == ValidatorActivity.State.LOST_JOURNAL);
+            assertThat(all.get(2).status().votes()).isTrue();
+            assertThat(all.get(0).accused).isEmpty();
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        for (Path file : files(from)) {
+            Files.copy(file, to.resolve(file.getFileName()));
+        }
+    }
+
     private static void delete(Path folder) throws IOException {
         for (Path file : files(folder)) {
             Files.delete(file);
