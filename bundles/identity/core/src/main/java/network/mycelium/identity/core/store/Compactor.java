@@ -84,6 +84,16 @@ public final class Compactor {
         return drafts;
     }
 
+    /// The kinds with removed objects that only validators can compact, unless this signer is one.
+    public List<String> leftToValidators() {
+        return book().kinds().stream()
+                .filter(kind -> authority().rule(kind).quorum()
+                        && !authority().charter().validators().contains(self)
+                        && book().registers(kind).stream().anyMatch(this::isRemoved))
+                .sorted()
+                .toList();
+    }
+
     /// Nothing is compacted while the store's view may be incomplete, or a fork may undo the charter.
     private boolean maySign(String kind) {
         Rule rule = authority().rule(kind);

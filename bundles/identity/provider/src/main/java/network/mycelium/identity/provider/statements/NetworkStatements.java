@@ -32,6 +32,7 @@ import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.signer.SignerChecks;
+import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.Held;
 import network.mycelium.identity.core.store.Holding;
 import network.mycelium.identity.core.store.Limits;
@@ -145,10 +146,19 @@ public final class NetworkStatements implements Statements {
     /// Compacts all that was removed.
     public List<StatementCompaction.Result> compact(boolean force) throws IdentityException {
         awaitCompared();
-        checkMaySay(Compaction.KIND);
+        if (!documents.read(this::isValidator)) {
+            checkMaySay(Compaction.KIND);
+        }
         synchronized (speaking) {
             List<StatementCompaction.Result> results = compaction.compact(force);
             audit.append(clock.instant(), "compact", force ? "forced" : "");
+            List<String> left = documents.compactor(signer.key(), Compactor::leftToValidators);
+            if (!left.isEmpty()) {
+                throw new IdentityException(
+                        Kind.STATE,
+                        "Not all kinds are compacted: validators decide %s. Run `network compact` on a validator."
+                                .formatted(String.join(", ", left)));
+            }
             return results;
         }
     }
