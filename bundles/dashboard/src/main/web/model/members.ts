@@ -31,7 +31,7 @@ export function members(known: MemberRow[], nodes: NodeRow[], status: StatusRow[
   const differences = groupBy(
     status.filter((row) => row.difference && row.difference !== SILENT), (row) => row.node);
   return known
-    .filter((member) => member.state !== 'revoked')
+    .filter((member) => member.state !== 'revoked' && member.state !== 'excluded')
     .map((member) => joined(member, reports.get(member.peer), differences.get(member.name) ?? []))
     .sort((a, b) => a.issued.localeCompare(b.issued) || a.peer.localeCompare(b.peer));
 }

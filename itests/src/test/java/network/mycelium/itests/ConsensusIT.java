@@ -150,7 +150,7 @@ class ConsensusIT {
             await().atMost(SOON)
                     .until(() -> rows(node, "network", "members").stream()
                             .anyMatch(row -> row.getString("name").equals("node3")
-                                    && row.getString("state").equals("revoked")));
+                                    && row.getString("state").equals("excluded")));
         }
         System.out.printf("cut off everywhere after %.1f s%n", (System.nanoTime() - decided) / 1e9);
 
@@ -165,7 +165,7 @@ class ConsensusIT {
         // What the validators decided stands.
         assertThat(rows(founder, "network", "members"))
                 .anyMatch(row -> row.getString("name").equals("node3")
-                        && row.getString("state").equals("revoked"));
+                        && row.getString("state").equals("excluded"));
     }
 
     @Test

@@ -24,7 +24,7 @@ class ConsensusPageIT {
             entry("mycelium network charter rule directive,exclusion,admission,policy quorum", loaded()),
             entry(
                     "mycelium network include",
-                    accept("exclusion", "mycelium network members | grep -E '^kim .* (revoked|excluded)'")),
+                    accept("exclusion", "mycelium network members | grep -E '^kim .* excluded'")),
             entry(
                     "mycelium network policy trust",
                     accept("exclusion", "mycelium network nodes | grep -E '^kim +[^ ]+ +true'")),

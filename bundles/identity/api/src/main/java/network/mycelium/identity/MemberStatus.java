@@ -12,8 +12,11 @@ public record MemberStatus(Member member, State state) {
         EXPIRED,
         /// It ran `network leave`. Its certificate stays valid, so it can join again with the same key.
         LEFT,
-        /// Its membership was revoked, or a decision excludes it.
-        REVOKED;
+        /// Its membership was revoked.
+        REVOKED,
+        /// A decision cuts it off until the exclusion ends or `network include` lifts it. Meanwhile [Member#revoked]
+        /// is true.
+        EXCLUDED;
 
         /// As commands and metrics show it.
         public String text() {

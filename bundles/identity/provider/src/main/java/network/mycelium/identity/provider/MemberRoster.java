@@ -20,7 +20,7 @@ record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId se
         implements StatementCompaction.Peers {
     List<MemberStatus> statuses() {
         return documents.view(MemberView::statuses).stream()
-                .map(one -> one.state() != State.REVOKED
+                .map(one -> !one.member().revoked()
                                 && presence.hasLeft(one.member().peer())
                         ? new MemberStatus(one.member(), State.LEFT)
                         : one)
@@ -43,9 +43,9 @@ record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId se
         }
     }
 
-    /// Valid and revoked members.
+    /// Valid, revoked and excluded members.
     List<Member> members() {
-        return in(State.MEMBER, State.REVOKED).toList();
+        return in(State.MEMBER, State.REVOKED, State.EXCLUDED).toList();
     }
 
     /// The members to connect to. An expired one may know of renewals that this node has missed.
@@ -55,9 +55,9 @@ record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId se
                 .toList();
     }
 
-    private Stream<Member> in(State one, State other) {
+    private Stream<Member> in(State... states) {
         return statuses().stream()
-                .filter(status -> status.state() == one || status.state() == other)
+                .filter(status -> List.of(states).contains(status.state()))
                 .map(MemberStatus::member);
     }
 

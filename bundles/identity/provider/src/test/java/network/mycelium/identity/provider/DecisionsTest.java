@@ -47,6 +47,11 @@ class DecisionsTest extends TestNodes {
                 && !bob.isConnectedTo(eve)
                 && bob.identity.member(gone).orElseThrow().revoked());
         assertThatThrownBy(() -> bob.swarm.connect(address(eve))).hasMessageContaining("refused");
+        assertThat(bob.identity.memberStatuses())
+                .filteredOn(status -> status.member().peer().equals(gone))
+                .extracting(status -> status.state().text())
+                .containsExactly("excluded");
+        assertThat(bob.identity.members()).anyMatch(member -> member.peer().equals(gone));
 
         founder.decisions.include(gone, "it was a mistake");
         await().until(() -> !bob.identity.member(gone).orElseThrow().revoked());

@@ -3,7 +3,7 @@ package network.mycelium.identity.provider.view;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class MemberView {
     /// All, expired ones too. The documents do not show who has left.
     public List<MemberStatus> statuses() {
         Map<PeerId, Member> found = new LinkedHashMap<>();
-        Set<PeerId> expired = new HashSet<>();
+        Map<PeerId, State> states = new HashMap<>();
         for (Operator operator : holding.operators()) {
             Member member = operator(operator);
             found.put(member.peer(), member);
@@ -59,18 +59,17 @@ public final class MemberView {
             String id = held.statement().register().key();
             Optional<MemberState> state = holding.member(id);
             Member member = state.map(this::member).orElseGet(() -> revoked(id, held));
-            if (found.putIfAbsent(member.peer(), member) == null
-                    && state.filter(one -> one.expired(now)).isPresent()) {
-                expired.add(member.peer());
+            if (found.putIfAbsent(member.peer(), member) == null) {
+                states.put(member.peer(), state.map(this::standing).orElse(State.REVOKED));
             }
         }
         return MemberNames.distinct(List.copyOf(found.values())).stream()
-                .map(member -> new MemberStatus(
-                        member,
-                        expired.contains(member.peer())
-                                ? State.EXPIRED
-                                : member.revoked() ? State.REVOKED : State.MEMBER))
+                .map(member -> new MemberStatus(member, states.getOrDefault(member.peer(), State.MEMBER)))
                 .toList();
+    }
+
+    private State standing(MemberState state) {
+        return isExcluded(state) ? State.EXCLUDED : state.expired(now) ? State.EXPIRED : State.MEMBER;
     }
 
     /// Whoever has this key, or had it.
