@@ -52,7 +52,8 @@ class HealthIT {
                                 line -> line.contains("this node is not on the network: ") && line.contains("node.key"))
                         .anyMatch(line -> line.contains("mycelium.mv.db.damaged"))
                         .anyMatch(line -> line.contains("config/network.mycelium.libp2p.conf line 1: max.connections"))
-                        .anyMatch(line -> line.contains("the database cannot be reached")));
+                        .anyMatch(line ->
+                                line.contains("the database cannot be reached") && line.endsWith("; check: database")));
         assertThat(node.send("node", "health").exit()).isEqualTo(1);
     }
 

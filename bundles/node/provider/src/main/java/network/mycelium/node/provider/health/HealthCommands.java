@@ -48,7 +48,8 @@ public final class HealthCommands implements CommandGroup {
             }
             for (HealthCheck.Problem one : result.finding().problems()) {
                 table.row(result.check(), false, one.problem(), one.remedy(), detail);
-                problems.add(TerminalText.line("problem: %s; do: %s".formatted(one.problem(), one.remedy())));
+                problems.add(TerminalText.line(
+                        "problem: %s; do: %s; check: %s".formatted(one.problem(), one.remedy(), result.check())));
             }
         }
         if (problems.isEmpty()) {
