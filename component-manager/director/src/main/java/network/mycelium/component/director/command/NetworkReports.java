@@ -39,7 +39,7 @@ public final class NetworkReports implements CommandGroup {
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile Director director;
+    volatile Director director;
 
     private final NetworkIdentity identity;
 
