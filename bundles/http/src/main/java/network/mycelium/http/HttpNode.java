@@ -145,10 +145,13 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         List<Problem> problems = new ArrayList<>();
         Optional.ofNullable(problem).ifPresent(problems::add);
         Optional.ofNullable(certificates).flatMap(Certificates::problem).ifPresent(problems::add);
-        Optional.ofNullable(certificates).flatMap(used -> used.expiry(Instant.now())).ifPresent(problems::add);
+        Optional.ofNullable(certificates)
+                .flatMap(used -> used.expiry(Instant.now()))
+                .ifPresent(problems::add);
         tokens.expiring()
                 .forEach(token -> problems.add(new Problem(
-                        "the token %s expires at %s".formatted(token.name(), token.expires().orElseThrow()),
+                        "the token %s expires at %s"
+                                .formatted(token.name(), token.expires().orElseThrow()),
                         "give its client a new one (`http token new`), then run `http token revoke %s`"
                                 .formatted(token.id()))));
         if (tokens.damaged() > 0) {

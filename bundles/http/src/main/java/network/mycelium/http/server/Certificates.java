@@ -104,7 +104,8 @@ public final class Certificates implements AutoCloseable {
     public Optional<Problem> expiry(Instant now) {
         X509Certificate present = used;
         Instant end = present.getNotAfter().toInstant();
-        Duration fifth = Duration.between(present.getNotBefore().toInstant(), end).dividedBy(5);
+        Duration fifth =
+                Duration.between(present.getNotBefore().toInstant(), end).dividedBy(5);
         if (now.plus(fifth.compareTo(NOTICE) < 0 ? fifth : NOTICE).isBefore(end)) {
             return Optional.empty();
         }

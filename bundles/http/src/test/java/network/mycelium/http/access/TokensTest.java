@@ -95,7 +95,8 @@ class TokensTest {
 
     @Test
     void a_long_lived_token_is_reported_in_its_last_week() throws Exception {
-        Token grafana = at(NOW).make("grafana", Access.READ_ONLY, Optional.of(Duration.ofDays(90))).token();
+        Token grafana = at(NOW).make("grafana", Access.READ_ONLY, Optional.of(Duration.ofDays(90)))
+                .token();
         at(NOW).make("visitor", Access.READ_ONLY, Optional.of(Duration.ofDays(1)));
         at(NOW).make("endless", Access.READ_ONLY, Optional.empty());
         assertThat(at(NOW).expiring()).isEmpty();

@@ -65,9 +65,14 @@ class CertificatesTest {
         Instant made = Instant.parse("2026-01-01T00:00:00Z");
         try (var used = Certificates.selfSigned(home, Clock.fixed(made, ZoneOffset.UTC))) {
             assertThat(used.expiry(made.plus(Duration.ofDays(3635)))).isEmpty();
-            assertThat(used.expiry(made.plus(Duration.ofDays(3637))).orElseThrow().problem())
+            assertThat(used.expiry(made.plus(Duration.ofDays(3637)))
+                            .orElseThrow()
+                            .problem())
                     .isEqualTo("the TLS certificate expires at 2035-12-30T00:00:00Z");
-            assertThat(used.expiry(made.plus(Duration.ofDays(3651))).orElseThrow().problem()).contains("expired");
+            assertThat(used.expiry(made.plus(Duration.ofDays(3651)))
+                            .orElseThrow()
+                            .problem())
+                    .contains("expired");
         }
     }
 }

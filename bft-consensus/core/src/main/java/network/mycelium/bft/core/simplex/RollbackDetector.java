@@ -39,7 +39,9 @@ final class RollbackDetector {
             return;
         }
         // After a restart of this node, the certificate is all that it has of the others' votes.
-        replica.chain.finalization().ifPresent(certificate -> certificate.votes().forEach(this::saw));
+        replica.chain
+                .finalization()
+                .ifPresent(certificate -> certificate.votes().forEach(this::saw));
         if (latest[from] != null && latest[from].subject().view() > standing.decided()) {
             // With the receiver's own position, which an earlier version does not answer.
             var reminder = new Standing(standing.view(), standing.decided(), !replica.votes, Optional.of(latest[from]));

@@ -208,7 +208,8 @@ public final class Simplex {
             }
             case Cast m -> replica.output.distrust(from, "it sent a vote that is not its own, or is no validator");
             case Certified m -> receive(from, m);
-            case Standing m when m.reminder().isPresent() -> rollbacks.reminded(m.reminder().get());
+            case Standing m
+            when m.reminder().isPresent() -> rollbacks.reminded(m.reminder().get());
             case Standing m -> {
                 pacemaker.heard(from, m.view());
                 // Before the certificates, which would let it vote in later views.

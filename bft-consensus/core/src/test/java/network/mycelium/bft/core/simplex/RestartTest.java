@@ -99,15 +99,20 @@ class RestartTest {
         restarted.hears(2, reminder(given));
         restarted.hears(2, reminder(Lone.vote(2, Subject.nullify(9))));
         restarted.hears(2, reminder(new Vote(Subject.nullify(9), 0, given.signature())));
-        assertThat(restarted.status().votes()).as("a known, a foreign and a forged vote").isTrue();
+        assertThat(restarted.status().votes())
+                .as("a known, a foreign and a forged vote")
+                .isTrue();
 
         var rolledBack = new Lone(SimplexConfig.DEFAULT, snapshot);
         rolledBack.hears(2, reminder(given));
         Block block = Lone.decided(1).blocks().getFirst();
         var notarization = Lone.certificate(new Subject(Kind.NOTARIZE, 1, block.hash()));
         rolledBack.hears(1, new Certified(notarization, Optional.of(block)));
-        assertThat(rolledBack.votes()).as("finalizing view 1 would contradict its lost vote").isEmpty();
-        assertThat(new Lone(SimplexConfig.DEFAULT, rolledBack.journal).status().votes()).isFalse();
+        assertThat(rolledBack.votes())
+                .as("finalizing view 1 would contradict its lost vote")
+                .isEmpty();
+        assertThat(new Lone(SimplexConfig.DEFAULT, rolledBack.journal).status().votes())
+                .isFalse();
     }
 
     @Test
@@ -118,7 +123,8 @@ class RestartTest {
         peer.hears(3, new Standing(1, 0));
         peer.hears(3, reminder(Lone.vote(0, Subject.nullify(2))));
         assertThat(peer.sent)
-                .filteredOn(sent -> sent.message() instanceof Standing standing && standing.reminder().isPresent())
+                .filteredOn(sent -> sent.message() instanceof Standing standing
+                        && standing.reminder().isPresent())
                 .singleElement()
                 .satisfies(sent -> {
                     Vote vote = ((Standing) sent.message()).reminder().orElseThrow();

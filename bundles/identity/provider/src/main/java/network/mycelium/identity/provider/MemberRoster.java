@@ -20,10 +20,10 @@ record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId se
         implements StatementCompaction.Peers {
     List<MemberStatus> statuses() {
         return documents.view(MemberView::statuses).stream()
-                .map(one -> !one.member().revoked()
-                                && presence.hasLeft(one.member().peer())
-                        ? new MemberStatus(one.member(), State.LEFT)
-                        : one)
+                .map(one ->
+                        !one.member().revoked() && presence.hasLeft(one.member().peer())
+                                ? new MemberStatus(one.member(), State.LEFT)
+                                : one)
                 .toList();
     }
 

@@ -35,9 +35,14 @@ class QuorumCompactionTest extends TestNodes {
             validators.add(joined(founder, name, Access.STANDARD));
         }
         founder.charters.propose(
-                new Change.Decide(KIND, 0, validators.stream().map(node -> node.swarm.id()).toList()), codes);
+                new Change.Decide(
+                        KIND,
+                        0,
+                        validators.stream().map(node -> node.swarm.id()).toList()),
+                codes);
         await().until(() -> nodes.stream()
-                .allMatch(node -> node.quorum.present().isPresent() && node.presence.present().size() == 5));
+                .allMatch(node -> node.quorum.present().isPresent()
+                        && node.presence.present().size() == 5));
     }
 
     /// Three validators sign, as they do after a vote.
@@ -49,7 +54,11 @@ class QuorumCompactionTest extends TestNodes {
         Statement expected = decided;
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> nodes.stream().allMatch(node -> node.statements.find(KIND, key).filter(expected::isSame).isPresent()));
+                .until(() -> nodes.stream()
+                        .allMatch(node -> node.statements
+                                .find(KIND, key)
+                                .filter(expected::isSame)
+                                .isPresent()));
     }
 
     private byte[] decide(String key, byte[] body) throws Exception {
@@ -60,7 +69,9 @@ class QuorumCompactionTest extends TestNodes {
 
     private void awaitOnly(String... keys) {
         await().untilAsserted(() -> assertThat(nodes)
-                .allSatisfy(node -> assertThat(node.statements.of(KIND)).extracting(Statement::key).containsExactlyInAnyOrder(keys)));
+                .allSatisfy(node -> assertThat(node.statements.of(KIND))
+                        .extracting(Statement::key)
+                        .containsExactlyInAnyOrder(keys)));
     }
 
     @Test
@@ -69,7 +80,8 @@ class QuorumCompactionTest extends TestNodes {
         byte[] old = decide("gone", BODY);
         decide("gone", WITHDRAWN);
         founder.statements.publish(KIND, "open", BODY, FOREVER);
-        await().until(() -> validators.stream().allMatch(node -> node.quorum.waiting().size() == 1));
+        await().until(() ->
+                validators.stream().allMatch(node -> node.quorum.waiting().size() == 1));
         byte[] open = founder.quorum.waiting().getFirst().document();
 
         assertThatThrownBy(() -> founder.monitor.compact(false)).hasMessageContainingAll(KIND, "validator");
@@ -77,7 +89,9 @@ class QuorumCompactionTest extends TestNodes {
                 .singleElement()
                 .matches(result -> result.removed() == 1 && result.needed() == 3);
         awaitOnly("stays");
-        assertThat(validators.getFirst().quorum.waiting()).as("a compaction is not put to the vote").hasSize(1);
+        assertThat(validators.getFirst().quorum.waiting())
+                .as("a compaction is not put to the vote")
+                .hasSize(1);
         assertThatThrownBy(() -> validators.getFirst().quorum.sign(old)).hasMessageContaining("compaction");
 
         sign("open", open);
@@ -101,7 +115,13 @@ class QuorumCompactionTest extends TestNodes {
         for (int i = 0; i < 200 && founder.statements.of(KIND).size() > 1; i++) {
             founder.statements.publish("label", "other", new byte[] {(byte) i}, FOREVER);
             long sequence = i + 1;
-            await().pollDelay(Duration.ZERO).until(() -> validators.getFirst().statements.find("label", "other").filter(one -> one.sequence() == sequence).isPresent());
+            await().pollDelay(Duration.ZERO)
+                    .until(() -> validators
+                            .getFirst()
+                            .statements
+                            .find("label", "other")
+                            .filter(one -> one.sequence() == sequence)
+                            .isPresent());
         }
         awaitOnly("stays");
     }

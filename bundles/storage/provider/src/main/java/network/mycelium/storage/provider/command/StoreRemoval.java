@@ -39,21 +39,20 @@ record StoreRemoval(StoreAdmin admin, StoreMaintenance maintenance, InstantSourc
         }
         String kept = "removed.%s.%s".formatted(TIME.format(clock.instant()), bundle);
         maintenance.move(bundle, stores.stream().map(Store::name).toList(), kept);
-        return new Shown(
-                """
-                %d stores were removed.
-                %s
-                Their files are kept: `storage restore %3$s` brings them back.
-                `storage remove %3$s --purge` frees the disk space.""".formatted(stores.size(), listed(stores), kept),
-                Map.of("removed", stores.size(), "kept", kept));
+        String text = String.join(
+                "\n",
+                "%d stores were removed.".formatted(stores.size()),
+                listed(stores),
+                "Their files are kept: `storage restore %s` brings them back.".formatted(kept),
+                "`storage remove %s --purge` frees the disk space.".formatted(kept));
+        return new Shown(text, Map.of("removed", stores.size(), "kept", kept));
     }
 
     Shown restore(Arguments a) {
         Matcher removed = REMOVED.matcher(a.word(0));
         if (!removed.matches()) {
-            throw new UsageException(
-                    "Invalid name \"%s\": expected removed.TIME.BUNDLE, as `storage list` shows it."
-                            .formatted(a.word(0)));
+            throw new UsageException("Invalid name \"%s\": expected removed.TIME.BUNDLE, as `storage list` shows it."
+                    .formatted(a.word(0)));
         }
         List<Store> stores = named(a);
         maintenance.move(a.word(0), stores.stream().map(Store::name).toList(), removed.group(1));

@@ -366,7 +366,8 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
     @Override
     public synchronized Map<String, List<String>> damage() {
         Map<String, List<String>> damage = new TreeMap<>();
-        open.forEach((key, held) -> damage.put(key.replace('/', ' '), held.store().problems()));
+        open.forEach(
+                (key, held) -> damage.put(key.replace('/', ' '), held.store().problems()));
         damage.values().removeIf(List::isEmpty);
         return damage;
     }

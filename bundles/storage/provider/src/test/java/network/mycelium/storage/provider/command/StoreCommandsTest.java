@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class StoreCommandsTest {
     private final Map<String, Fakes.Method> admin = new HashMap<>();
-    private final StoreCommands commands = new StoreCommands(Fakes.of(StoreAdmin.class, admin), Fakes.of(StoreMaintenance.class, Map.of()));
+    private final StoreCommands commands =
+            new StoreCommands(Fakes.of(StoreAdmin.class, admin), Fakes.of(StoreMaintenance.class, Map.of()));
     private final TestCommands shell = new TestCommands(commands);
 
     @Test

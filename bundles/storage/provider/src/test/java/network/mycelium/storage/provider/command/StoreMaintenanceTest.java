@@ -66,7 +66,9 @@ class StoreMaintenanceTest {
         assertThat(orders().next()).isOne();
         node.stores().close("orders");
         assertThat(shell.run("storage", "restore", kept).err()).contains("orders of shop exists");
-        assertThat(shell.run("storage", "remove", "shop", "orders", "--purge", "--yes").exit()).isZero();
+        assertThat(shell.run("storage", "remove", "shop", "orders", "--purge", "--yes")
+                        .exit())
+                .isZero();
         assertThat(shell.run("storage", "restore", kept).out()).contains("2 stores of shop were restored");
         assertThat(orders().read(1, 100)).containsExactly(VALUE);
         assertThat(files().get(multihash)).hasValue(VALUE);
@@ -79,11 +81,13 @@ class StoreMaintenanceTest {
         var refused = shell.run("storage", "remove", "shop", "orders", "--purge");
         assertThat(refused.exit()).isOne();
         assertThat(refused.out()).contains("cannot be restored", "orders (log, ");
-        assertThat(shell.run("storage", "remove", "shop", "orders", "--purge", "--json").err())
+        assertThat(shell.run("storage", "remove", "shop", "orders", "--purge", "--json")
+                        .err())
                 .contains("orders (log, ", "Add --yes");
         assertThat(node.admin().stores()).hasSize(2);
 
-        assertThat(shell.run("storage", "remove", "shop", "orders", "--purge", "--yes", "--json").out())
+        assertThat(shell.run("storage", "remove", "shop", "orders", "--purge", "--yes", "--json")
+                        .out())
                 .isEqualToIgnoringWhitespace("{\"removed\":1}");
         assertThat(node.admin().stores()).extracting(Store::name).containsExactly("files");
     }
@@ -94,7 +98,8 @@ class StoreMaintenanceTest {
         assertThat(check.look().problems()).isEmpty();
         node.stores().close("files");
         try (Stream<Path> all = Files.list(temp.resolve("shop/files"))) {
-            for (Path file : all.filter(one -> one.toString().endsWith(".blocks")).toList()) {
+            for (Path file :
+                    all.filter(one -> one.toString().endsWith(".blocks")).toList()) {
                 String bytes = Files.readString(file, ISO_8859_1);
                 Files.writeString(file, bytes.replace("acknowledged", "Acknowledged"), ISO_8859_1);
             }
