@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +31,6 @@ import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Machine;
 import network.mycelium.component.director.member.NetworkRoles;
 import network.mycelium.component.director.member.NetworkView;
-import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.member.ObservedState;
 import network.mycelium.component.director.publish.DirectivePublisher;
 import network.mycelium.component.director.report.DirectionNews;
@@ -85,7 +83,7 @@ public final class NetworkDirector implements Director {
     private final Reconciler reconciler;
     private final OutcomeApplier applier;
     private final Resources resources = Machine.resources();
-    private final Machine machine = new Machine();
+    private final ReportPublisher reports;
     private final HeapGuard heap = new HeapGuard();
     private final ObservedState observed;
     private final FailureDetector detector;
@@ -102,7 +100,6 @@ public final class NetworkDirector implements Director {
     private final List<AutoCloseable> listening = new ArrayList<>();
     private final DirectionNews news = new DirectionNews();
     private volatile DirectorConfig config;
-    private byte[] lastReport = {};
     private volatile Scheduler.Outcome outcome = Scheduler.Outcome.NONE;
     private volatile List<LiveMember> living = List.of();
 
@@ -160,6 +157,7 @@ public final class NetworkDirector implements Director {
         var trials = new RolloutStateFile(state.resolve("rollouts"));
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
+        this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger);
     }
 
     @Activate
@@ -218,27 +216,10 @@ public final class NetworkDirector implements Director {
         if (phase.isSettled() && maintained.isEmpty()) {
             directedComponents.upgradeBundled(component -> Assignment.versions(outcome.wanted(), component));
         }
-        report(own, maintained);
-    }
-
-    private void report(LocalRoles own, Optional<Instant> maintained) {
         Map<String, String> unfenced = fenced.problems();
         unfenced.keySet().removeIf(component -> !holders(component).isEmpty());
-        List<Running> running = OwnReport.of(reconciler.running(), directedComponents.problems(), unfenced);
-        running.addAll(instances.report(running));
-        Set<String> taken = own.taken(running);
-        Map<String, String> untaken = own.untaken(running, outcome.elsewhere());
-        running.addAll(rollouts.report());
-        NodeStatus told = status;
-        byte[] report = new NodeState(running, maintained, taken, untaken, resources)
-                .with(told == null ? Map.of() : told.report())
-                .with(machine.offer(config.instance_memory_percent(), config.instance_devices()))
-                .withLedger(ledger.digest())
-                .toBytes();
-        if (!Arrays.equals(report, lastReport)) {
-            lastReport = report;
-            presence.report(report);
-        }
+        var running = OwnReport.of(reconciler.running(), directedComponents.problems(), unfenced);
+        reports.publish(running, own, outcome.elsewhere(), maintained, status, config);
     }
 
     private LocalRoles localRoles() {

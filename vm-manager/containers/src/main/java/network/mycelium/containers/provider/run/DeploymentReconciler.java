@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.component.state.StateUnavailableException;
@@ -40,6 +39,7 @@ final class DeploymentReconciler {
     private final Runnable changed;
     private final Thread thread;
     private final List<Running> running = new CopyOnWriteArrayList<>();
+    private final ContainerDrain drain;
 
     /// The document that should run; null for none. Guarded by this, as all below.
     private String wanted;
@@ -70,6 +70,7 @@ final class DeploymentReconciler {
         this.maker = maker;
         this.replicas = replicas;
         this.changed = changed;
+        this.drain = new ContainerDrain(running, changed);
         this.health = new Health(State.STARTING, "", document);
         this.thread = Thread.ofVirtual().name("container-" + instance).unstarted(() -> run(before));
     }
@@ -229,11 +230,11 @@ final class DeploymentReconciler {
     /// @return how long nothing need be done
     private Duration step(String document) throws InterruptedException {
         if (isStale()) {
-            withdraw(running, Duration.ZERO);
+            drain.withdraw(running, Duration.ZERO);
         }
-        clear();
+        drain.clear();
         if (document == null) {
-            withdraw(running, DRAIN);
+            drain.withdraw(running, DRAIN);
             return running.isEmpty() ? Duration.ZERO : SOON;
         }
         Deployment deployment;
@@ -265,30 +266,6 @@ final class DeploymentReconciler {
         return is;
     }
 
-    private void withdraw(List<Running> which, Duration drain) {
-        long end = System.nanoTime() + drain.toNanos();
-        which.forEach(each -> each.withdraw(end));
-        changed.run();
-        if (drain.isZero()) {
-            clear();
-        }
-    }
-
-    /// Ends those that nobody uses any more.
-    private void clear() {
-        endWithdrawn(each -> each.left() <= 0);
-    }
-
-    private void endWithdrawn(Predicate<Running> which) {
-        List<Running> ended = running.stream()
-                .filter(each -> each.isWithdrawn() && which.test(each))
-                .toList();
-        ended.forEach(each -> {
-            each.close();
-            running.remove(each);
-        });
-    }
-
     private Duration begin(Deployment deployment, String document) throws InterruptedException {
         long left = retry - System.nanoTime();
         if (left > 0 && document.equals(health.runs()) && failures > 0) {
@@ -296,7 +273,7 @@ final class DeploymentReconciler {
         }
         try {
             if (!Replicas.isBeside(deployment)) {
-                withdraw(running, Duration.ZERO);
+                drain.withdraw(running, Duration.ZERO);
             }
             Running started = start(deployment, document);
             running.add(started);
@@ -324,7 +301,7 @@ final class DeploymentReconciler {
 
     private Running start(Deployment deployment, String document) throws Exception {
         // One that was to end in a moment has the name that the new one gets.
-        endWithdrawn(each -> each.deployment().container().equals(deployment.container()));
+        drain.endWithdrawn(each -> each.deployment().container().equals(deployment.container()));
         int number = replicas.number(deployment);
         try {
             return maker.start(deployment, document, number, this::given, this::during);
@@ -333,7 +310,7 @@ final class DeploymentReconciler {
                 throw e;
             }
             // There is room for one alone: the old one makes place.
-            withdraw(running, Duration.ZERO);
+            drain.withdraw(running, Duration.ZERO);
             return maker.start(deployment, document, number, this::given, this::during);
         }
     }
@@ -391,7 +368,7 @@ final class DeploymentReconciler {
         current.serve(Verdict.isReady(current), replicas.directory());
         if (Verdict.isOver(current)) {
             // A fence that ended, or an operator of the machine: whoever should run begins anew.
-            withdraw(List.of(current), Duration.ZERO);
+            drain.withdraw(List.of(current), Duration.ZERO);
             return failed(State.FAILED, found.problem(), document);
         }
         health = found;
@@ -411,7 +388,7 @@ final class DeploymentReconciler {
         boolean ready =
                 current.deployment().update().strategy() == Strategy.ROLLING || replicas.allServe(current.deployment());
         if (!others.isEmpty() && ready) {
-            withdraw(others, REPLACED);
+            drain.withdraw(others, REPLACED);
         }
     }
 }
