@@ -87,7 +87,11 @@ public final class IncrementalBuild extends AbstractEventSpy {
                 .toList();
         // The key signs the distribution.
         String toolchain = Runtime.version() + " " + System.getenv("MYCELIUM_RELEASE_KEY");
-        plan = new BuildPlan(modules, named.isEmpty() ? directories.values() : named, wanted, toolchain);
+        // A named module that is only a POM has no steps.
+        List<Path> selected = directories.values().stream()
+                .filter(directory -> named.isEmpty() || named.contains(directory))
+                .toList();
+        plan = new BuildPlan(modules, selected, wanted, toolchain);
         for (MavenProject project : session.getProjects()) {
             restrict(project, jars.contains(project) ? plan.due(directory(project)) : Set.of());
         }
