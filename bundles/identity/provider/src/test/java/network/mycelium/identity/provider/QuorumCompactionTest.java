@@ -114,7 +114,7 @@ class QuorumCompactionTest extends TestNodes {
         await().until(() -> validators.getFirst().statements.find(KIND, "last").isPresent());
         for (int i = 0; i < 200 && founder.statements.of(KIND).size() > 1; i++) {
             founder.statements.publish("label", "other", new byte[] {(byte) i}, FOREVER);
-            long sequence = i + 1;
+            long sequence = i + 1L;
             await().pollDelay(Duration.ZERO)
                     .until(() -> validators
                             .getFirst()
