@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import network.mycelium.node.backup.Backup;
@@ -157,12 +159,26 @@ public final class JdbiDatabase implements Database, BackupSource {
     private synchronized Jdbi jdbi() {
         if (jdbi == null) {
             try {
-                jdbi = Jdbi.create(opening.open());
+                Jdbi created = Jdbi.create(opening.open());
+                if (embedded.isPresent()) {
+                    openFile(created);
+                }
+                jdbi = created;
             } catch (SQLException e) {
                 throw new StorageException("The database " + url + " cannot be opened: " + e.getMessage(), e);
             }
         }
         return jdbi;
+    }
+
+    /// On a thread that nobody interrupts: H2 may keep its file locked after an interrupted start.
+    private static void openFile(Jdbi database) {
+        try {
+            CompletableFuture.runAsync(() -> database.open().close(), Thread::startVirtualThread)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     private DataSource dataSource(BundleContext context, Config config) throws SQLException {

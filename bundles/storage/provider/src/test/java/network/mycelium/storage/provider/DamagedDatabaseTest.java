@@ -81,6 +81,19 @@ class DamagedDatabaseTest {
     }
 
     @Test
+    void a_caller_that_is_interrupted_while_the_file_opens_leaves_it_usable() {
+        JdbiDatabase database = open();
+        Thread.currentThread().interrupt();
+        try {
+            assertThat(database.query(Count.class, "SELECT 1 AS count", Map.of())).containsExactly(new Count(1));
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(count(database)).isEqualTo(100);
+        database.deactivate();
+    }
+
+    @Test
     void a_backup_has_all_rows_while_others_are_written() throws Exception {
         JdbiDatabase database = open();
         insert(database, 1000);
