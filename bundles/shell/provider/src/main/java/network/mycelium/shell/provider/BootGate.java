@@ -11,6 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import network.mycelium.node.command.Readiness;
+import network.mycelium.node.command.ServiceMissingException;
+import network.mycelium.shell.provider.command.CommandFailure;
 import network.mycelium.shell.provider.command.CoreCommands;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkEvent;
@@ -40,6 +42,7 @@ public final class BootGate {
     private final CountDownLatch all = new CountDownLatch(1);
     private final FrameworkListener listener;
     private volatile long end;
+    private volatile boolean started;
 
     // In ascending order: what comes first in a boot is the last.
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -70,6 +73,7 @@ public final class BootGate {
     }
 
     private void open() {
+        started = true;
         end = nanos.getAsLong() + patience.toNanos();
         core.countDown();
         all.countDown();
@@ -102,6 +106,18 @@ public final class BootGate {
     /// Waits until all bundles had their turn to start.
     void awaitAll() throws InterruptedException {
         await(all);
+    }
+
+    /// Distinguishes a command that does not exist from one whose bundle has not started yet.
+    ///
+    /// @throws CommandFailure if the node is still starting
+    void requireStarted() {
+        if (!started) {
+            throw new CommandFailure(
+                    ServiceMissingException.EXIT,
+                    "The node is still starting, and does not have this command yet. Retry in a moment.",
+                    null);
+        }
     }
 
     private void await(CountDownLatch latch) throws InterruptedException {

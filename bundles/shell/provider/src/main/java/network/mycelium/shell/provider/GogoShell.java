@@ -213,6 +213,9 @@ public final class GogoShell implements Shell {
         String[] name = Commands.name(words);
         boot.awaitNeeds(name[0], name[1]);
         onDemand.await(words, told);
+        if (commands.find(words).isEmpty()) {
+            boot.requireStarted();
+        }
         return commands.get(words);
     }
 

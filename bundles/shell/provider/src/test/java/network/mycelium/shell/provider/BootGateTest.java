@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Readiness;
+import network.mycelium.shell.provider.command.CommandFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.osgi.framework.Bundle;
@@ -70,6 +71,17 @@ class BootGateTest {
         assertThat(waiting.join(Duration.ofMillis(100))).isFalse();
         gate.bind(null);
         waiting.join();
+    }
+
+    @Test
+    void a_missing_command_is_worth_a_retry_until_all_bundles_have_started() throws Exception {
+        BootGate gate = gate(15, Duration.ZERO);
+        gate.awaitAll();
+        assertThatThrownBy(gate::requireStarted)
+                .hasMessageContaining("still starting")
+                .satisfies(e -> assertThat(((CommandFailure) e).exit()).isEqualTo(69));
+        started();
+        gate.requireStarted();
     }
 
     private static Readiness need(String scope, BooleanSupplier ready) {
