@@ -22,7 +22,8 @@ class SeedSporePageIT {
     Path temp;
 
     private static List<String> network() {
-        List<String> commands = new ArrayList<>(List.of("mycelium up", "mycelium init --network-name first --no-recovery"));
+        List<String> commands =
+                new ArrayList<>(List.of("mycelium up", "mycelium init --network-name first --no-recovery"));
         for (String name : List.of("alder", "oak")) {
             commands.add("mycelium --home /tmp/%s up".formatted(name));
             commands.add("mycelium invite | mycelium --home /tmp/%1$s join - --name %1$s".formatted(name));

@@ -85,7 +85,8 @@ class DamagedDatabaseTest {
         JdbiDatabase database = open();
         Thread.currentThread().interrupt();
         try {
-            assertThat(database.query(Count.class, "SELECT 1 AS count", Map.of())).containsExactly(new Count(1));
+            assertThat(database.query(Count.class, "SELECT 1 AS count", Map.of()))
+                    .containsExactly(new Count(1));
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

@@ -30,8 +30,10 @@ final class StartThread {
         try {
             task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new BundleException("it did not start within " + InstalledBundles.seconds(timeout)
- + " (setting start.timeout.millis of network.mycelium.component)", e);
+            throw new BundleException(
+                    "it did not start within " + InstalledBundles.seconds(timeout)
+                            + " (setting start.timeout.millis of network.mycelium.component)",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BundleException("it did not start: " + e, e);
