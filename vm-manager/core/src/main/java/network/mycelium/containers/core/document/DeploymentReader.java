@@ -96,7 +96,7 @@ final class DeploymentReader {
                 volumes,
                 FileReader.given(fields, "config", "/run/config/"),
                 FileReader.given(fields, "secrets", "/run/secrets/"),
-                HealthReader.read(fields, ports),
+                HealthReader.read(fields, ports, machine.isPresent()),
                 fields.choice("restart", Restart.ALWAYS),
                 placement(fields.object("placement")),
                 update(fields.object("update")),

@@ -10,9 +10,12 @@ import network.mycelium.containers.core.Port.Protocol;
 /// When a container serves. Without a word about it: when its image's check passes, else when its first port takes
 /// connections, or else while it runs.
 final class HealthReader {
+    /// A failed check power-cycles a VM, and an emulated one takes minutes to boot.
+    private static final int VM_START_SECONDS = 600;
+
     private HealthReader() {}
 
-    static Optional<Health> read(Fields all, List<Port> ports) {
+    static Optional<Health> read(Fields all, List<Port> ports, boolean isVm) {
         String name = all.has(Document.IMAGE_HEALTH) && !all.has("health") ? Document.IMAGE_HEALTH : "health";
         Fields fields = all.object(name);
         int first = ports.stream()
@@ -34,7 +37,7 @@ final class HealthReader {
                 fields.text("path", "/", FileReader.PATH, "a path, as /ready"),
                 fields.real("intervalSeconds", 1, 0.1, 3600),
                 fields.real("timeoutSeconds", 2, 0.1, 3600),
-                fields.number("startSeconds", 60, 0, 86_400),
+                fields.number("startSeconds", isVm ? VM_START_SECONDS : 60, 0, 86_400),
                 fields.number("failures", 3, 1, 1000));
         fields.done();
         return said || port != 0 ? Optional.of(health) : Optional.empty();

@@ -34,6 +34,15 @@ class DocumentTest {
             """.formatted("ab".repeat(32));
 
     @Test
+    void a_vm_has_longer_to_start_than_a_container() {
+        var document = "{\"name\": \"web\", \"image\": \"web\", \"ports\": [80]%s}";
+        Deployment container = Document.parse(document.formatted("")).deployment();
+        Deployment vm = Document.parse(document.formatted(", \"machine\": {}")).deployment();
+        assertThat(container.health().orElseThrow().startSeconds()).isEqualTo(60);
+        assertThat(vm.health().orElseThrow().startSeconds()).isEqualTo(600);
+    }
+
+    @Test
     void what_a_replica_takes_must_be_able_to_hold() {
         Map.of(
                         "\"replicas\": [{\"weight\": 2}]", "endpoint.replicas[0].number",
