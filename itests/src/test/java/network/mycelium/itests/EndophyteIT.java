@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
@@ -96,17 +97,19 @@ class EndophyteIT {
                             }),
                             Socket::isConnected);
             this.answers = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
-            this.last = Integer.parseInt(ask());
+            try {
+                this.last = Integer.parseInt(ask());
+            } catch (IOException e) {
+                String sockets = network.host(host).run("sh", "-c", "ss -tanp; ip route show table all");
+                List<String> console = network.container("logs", NAME).out().lines()
+                        .filter(line -> !line.contains("memory: round")).toList();
+                throw new IOException("%s got no answer.%n%s%nConsole: %s".formatted(socket, sockets, console), e);
+            }
         }
 
         private String ask() throws IOException {
             socket.getOutputStream().write('\n');
-            String answer = answers.readLine();
-            if (answer == null) {
-                throw new EOFException("%s closed the connection. The console shows: %s"
-                        .formatted(socket, network.container("logs", NAME).out()));
-            }
-            return answer;
+            return Optional.ofNullable(answers.readLine()).orElseThrow(EOFException::new);
         }
 
         void count(int times) throws IOException {
