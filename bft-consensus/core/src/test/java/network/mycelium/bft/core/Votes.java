@@ -46,10 +46,9 @@ public final class Votes {
         return new Certificate(subject, votes);
     }
 
-    /// A Byzantine validator keeps voting although it is shown votes that its journal lacks.
-    public static Message withoutReminder(Message message) {
+    /// A Byzantine validator ignores these, and keeps voting although its journal lacks votes.
+    public static boolean isReminder(Message message) {
         return message instanceof Message.Standing standing
-                ? new Message.Standing(standing.view(), standing.decided(), standing.abstains())
-                : message;
+                && standing.reminder().isPresent();
     }
 }

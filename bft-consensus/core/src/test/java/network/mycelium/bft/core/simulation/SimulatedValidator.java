@@ -107,8 +107,9 @@ final class SimulatedValidator implements Simplex.Output {
     }
 
     void receive(int from, Message message) {
-        Message heard = isHonest() ? message : Votes.withoutReminder(message);
-        machine.receive(() -> turn(() -> simplex.receive(from, heard, now())));
+        if (isHonest() || !Votes.isReminder(message)) {
+            machine.receive(() -> turn(() -> simplex.receive(from, message, now())));
+        }
     }
 
     /// Somebody asks to order a number.

@@ -92,7 +92,10 @@ final class TwinGroup {
         arriving = sent;
         sent = before;
         for (Delivery delivery : arriving) {
-            processes[delivery.to()].simplex.receive(delivery.from(), Votes.withoutReminder(delivery.message()), now);
+            TwinProcess receiver = processes[delivery.to()];
+            if (receiver.name >= twins || !Votes.isReminder(delivery.message())) {
+                receiver.simplex.receive(delivery.from(), delivery.message(), now);
+            }
         }
         arriving.clear();
         for (TwinProcess process : processes) {
