@@ -130,9 +130,11 @@ class RuntimeTest {
             assertEquals(137, heedless.exitCode());
 
             // The kernel keeps a signal without a handler from a container's first process.
-            Container deaf = runtime.start(lab.spec("deaf", "exec sleep 1000")
+            Container deaf = runtime.start(lab.spec("deaf", "echo up; exec sleep 1000")
                     .stop("TERM", Duration.ofHours(1))
                     .build());
+            // Until then the first process is runc, which handles all signals.
+            Lab.await("its program runs", () -> Lab.text(deaf).equals("up\n"));
             deaf.stop();
             assertEquals(137, deaf.exitCode());
         }
