@@ -101,8 +101,11 @@ class EndophyteIT {
                 this.last = Integer.parseInt(ask());
             } catch (IOException e) {
                 String sockets = network.host(host).run("sh", "-c", "ss -tanp; ip route show table all");
-                List<String> console = network.container("logs", NAME).out().lines()
-                        .filter(line -> !line.contains("memory: round")).toList();
+                List<String> console = network.container("logs", NAME)
+                        .out()
+                        .lines()
+                        .filter(line -> !line.contains("memory: round"))
+                        .toList();
                 throw new IOException("%s got no answer.%n%s%nConsole: %s".formatted(socket, sockets, console), e);
             }
         }
