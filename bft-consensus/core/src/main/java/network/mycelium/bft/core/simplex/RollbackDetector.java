@@ -11,10 +11,13 @@ import network.mycelium.bft.core.vote.Vote;
 final class RollbackDetector {
     private final Replica replica;
     private final Vote[] latest;
+    /// Whether a validator's last report was of a position before its latest vote.
+    private final boolean[] wasBehind;
 
     RollbackDetector(Replica replica) {
         this.replica = replica;
         this.latest = new Vote[replica.validators.size()];
+        this.wasBehind = new boolean[latest.length];
     }
 
     /// Notes a vote that came from its signer.
@@ -33,7 +36,8 @@ final class RollbackDetector {
         }
     }
 
-    /// Reminds a validator of its latest vote, unless that view is final there.
+    /// Reminds a validator of its latest vote until that view is final there, and once more after that. The first
+    /// message to a restarted peer is often lost on the old stream, while the certificates after it arrive.
     void remind(int from, Standing standing) {
         if (from < 0 || from >= latest.length || standing.abstains()) {
             return;
@@ -42,11 +46,13 @@ final class RollbackDetector {
         replica.chain
                 .finalization()
                 .ifPresent(certificate -> certificate.votes().forEach(this::saw));
-        if (latest[from] != null && latest[from].subject().view() > standing.decided()) {
+        boolean behind = latest[from] != null && latest[from].subject().view() > standing.decided();
+        if (behind || wasBehind[from]) {
             // With the receiver's own position, which an earlier version does not answer.
             var reminder = new Standing(standing.view(), standing.decided(), !replica.votes, Optional.of(latest[from]));
             replica.send(from, reminder);
         }
+        wasBehind[from] = behind;
     }
 
     private boolean isForgotten(Vote vote) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import network.mycelium.bft.core.Votes;
 import network.mycelium.bft.core.chain.Block;
 import network.mycelium.bft.core.message.JournalRecord;
 import network.mycelium.bft.core.message.JournalRecord.Begun;
@@ -131,5 +132,21 @@ class RestartTest {
                     assertThat(List.of(sent.to(), vote.signer())).containsExactly(3, 3);
                     assertThat(vote.subject().view()).isEqualTo(2);
                 });
+    }
+
+    @Test
+    void a_validator_that_caught_up_is_reminded_once_more_in_case_the_reminder_was_lost() {
+        var peer = new Lone();
+        peer.hears(1, Lone.decided(1, 2));
+        peer.hears(3, new Standing(1, 0));
+        peer.sent.clear();
+        peer.hears(3, new Standing(3, 2));
+        peer.hears(3, new Standing(3, 2));
+        assertThat(peer.sent).filteredOn(sent -> Votes.isReminder(sent.message())).hasSize(1);
+
+        var caughtUp = new Lone();
+        caughtUp.hears(1, Lone.decided(1, 2));
+        caughtUp.hears(1, reminder(Lone.vote(0, Subject.nullify(2))));
+        assertThat(caughtUp.status().votes()).isFalse();
     }
 }

@@ -125,8 +125,14 @@ class ValidatorTest {
             delete(journal);
             copy(snapshot, journal);
 
+            // A running peer could lose the reminder on its old stream and still deliver the certificates. Once all
+            // lost votes are in final views, they are harmless and need not be detected. A new stream loses nothing.
+            all.kill(0);
+            all.kill(1);
             all.start(3);
+            all.start(0);
             await().atMost(SOON).until(() -> all.get(3).validator.isRolledBack());
+            all.start(1);
             all.start(2);
             order(all, 6, 7);
             await().atMost(SOON).until(() -> all.get(0).validator.activity(3) == ValidatorActivity.State.LOST_JOURNAL);
