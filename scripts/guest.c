@@ -2,6 +2,7 @@
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,10 +52,14 @@ static void count(void) {
     int server = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
     setsockopt(server, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
     if (bind(server, (struct sockaddr *)&any, sizeof any) || listen(server, 64)) fail("counter");
+    // Each health probe is a connection. Their zombies would fill the process table within minutes.
+    signal(SIGCHLD, SIG_IGN);
     printf("counter: port %d\n", PORT);
     for (;;) {
         int client = accept(server, 0, 0);
-        if (client < 0 || fork()) {
+        pid_t child = client < 0 ? -1 : fork();
+        if (child < 0) perror("counter");
+        if (child) {
             close(client);
             continue;
         }
