@@ -113,78 +113,38 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>network.mycelium</groupId><artifactId>checks</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId><version>${project.version}</version></dependency>
+      <!-- The modules that many use. A dependency on any other module states the version ${project.version} itself. -->
       <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>remote</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>repository</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>component</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>shell.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>shell.ssh</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>greeter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.mdns</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.native-signatures</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>identity.core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>repository.peers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>trust</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>spores.core</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>spores</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>bft.core</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>bft.core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>bft</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.exchange</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.content</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.gateway</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.replication</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.runtime</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.images</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.network</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.secrets</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ram.core</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ram</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.qemu</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>containers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>distribution</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><version>8.0.0</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>osgi.annotation</artifactId><version>8.1.0</version></dependency>
@@ -323,22 +283,10 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>biz.aQute.bnd</groupId>
-        <artifactId>bnd-maven-plugin</artifactId>
-        <version>${bnd.version}</version>
-        <executions>
-          <execution>
-            <id>bnd-process</id>
-            <goals><goal>bnd-process</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.0</version>
         <configuration>
           <archive>
-            <manifestFile>${project.build.outputDirectory}/META-INF/MANIFEST.MF</manifestFile>
             <manifest><addDefaultEntries>false</addDefaultEntries></manifest>
             <addMavenDescriptor>false</addMavenDescriptor>
           </archive>
@@ -393,12 +341,34 @@
       </build>
     </profile>
     <profile>
-      <!-- For the order of the build: bnd loads the plugins of bnd/commands for every bundle. -->
+      <!-- A module with a bnd.bnd is a bundle. Any other is a plain jar, whose packages bundles may embed. -->
       <id>bundle</id>
       <activation><file><exists>${basedir}/bnd.bnd</exists></file></activation>
       <dependencies>
+        <!-- For the order of the build: bnd loads these plugins. -->
         <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>biz.aQute.bnd</groupId>
+            <artifactId>bnd-maven-plugin</artifactId>
+            <version>${bnd.version}</version>
+            <executions>
+              <execution>
+                <id>bnd-process</id>
+                <goals><goal>bnd-process</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <archive><manifestFile>${project.build.outputDirectory}/META-INF/MANIFEST.MF</manifestFile></archive>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Where Maven itself runs on Java 25, which ./mycelium sees to. The formatter parses with the compiler of the

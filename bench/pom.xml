@@ -30,10 +30,4 @@
     <dependency><groupId>org.json</groupId><artifactId>json</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
-    </plugins>
-  </build>
 </project>

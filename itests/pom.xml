@@ -49,40 +49,40 @@
   </properties>
   <dependencies>
     <!-- For the order of the build: the tests run against its folder. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>distribution</artifactId><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>distribution</artifactId><version>${project.version}</version><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>component</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>shell.api</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>shell</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>shell</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>repository.peers</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>repository.peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Foreign libp2p peers as processes. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>bench</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>bench</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <!-- Beside other implementations of IPFS. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.exchange</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.content</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.exchange</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.content</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><scope>test</scope></dependency>
     <!-- Compares exported packages with what was recorded of them. -->
     <dependency><groupId>biz.aQute.bnd</groupId><artifactId>biz.aQute.bndlib</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>bnd-commands</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- What a capability is compiled against. -->
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>test</scope></dependency>
@@ -100,8 +100,6 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"/></configuration></plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

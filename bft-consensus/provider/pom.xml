@@ -21,10 +21,10 @@
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>bft.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>bft.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>bft.core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>bft.core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><scope>test</scope></dependency>

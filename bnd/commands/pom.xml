@@ -13,10 +13,4 @@
   <dependencies>
     <dependency><groupId>biz.aQute.bnd</groupId><artifactId>biz.aQute.bndlib</artifactId><scope>provided</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
-    </plugins>
-  </build>
 </project>

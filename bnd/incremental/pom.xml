@@ -11,10 +11,4 @@
   <dependencies>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-core</artifactId><version>3.8.7</version><scope>provided</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
-    </plugins>
-  </build>
 </project>

@@ -12,10 +12,4 @@
   <dependencies>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.52.0</version><scope>runtime</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
-    </plugins>
-  </build>
 </project>

@@ -20,18 +20,7 @@
   </properties>
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>shell.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${mycelium.version}</version></dependency>
-      <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><version>${mycelium.version}</version></dependency>
+      <!-- apis: scripts/sdk lists them here -->
       <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId><version>${mycelium.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><version>${mycelium.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>3.0.0</version><scope>provided</scope></dependency>

@@ -18,7 +18,7 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <!-- Embedded. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>ram.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ram.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <!-- Of this its LZ4 alone, in plain Java. -->

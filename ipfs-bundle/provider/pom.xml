@@ -23,12 +23,12 @@
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.exchange</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.content</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.gateway</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.replication</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.exchange</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.content</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.gateway</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.replication</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>

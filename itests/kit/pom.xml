@@ -22,10 +22,4 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.promise</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.function</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
-    </plugins>
-  </build>
 </project>

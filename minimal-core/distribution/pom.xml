@@ -16,9 +16,9 @@
   </properties>
   <dependencies>
     <!-- Checks the list below, and is no part of it. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>checks</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>checks</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>launcher</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.configadmin</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -32,47 +32,45 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>node</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>remote</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>remote</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>repository.peers</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>repository.peers</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>repository</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>component</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.command</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>shell.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>shell</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>greeter</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>shell.ssh</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.mdns</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>trust</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>http</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>dashboard</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>spores</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>bft</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>ram</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>shell</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.utils</artifactId><version>1.11.8</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.resolver</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <!-- The built-in repository: each bundle of scope provided, without its dependencies. -->
+    <dependency><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>greeter</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>shell.ssh</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.mdns</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>trust</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>http</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>dashboard</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>spores</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>bft</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ram</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
   <build>
     <plugins>
-      <!-- A tool of the build, not a bundle. -->
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
       <!-- What is no part of the core any more must not be signed as one. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
@@ -192,30 +190,12 @@
           <execution>
             <id>bundles</id>
             <phase>prepare-package</phase>
-            <goals><goal>copy</goal></goals>
+            <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <outputDirectory>${stage}/bundles</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>greeter.api</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>greeter</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>repository.maven</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>shell.ssh</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>libp2p.mdns</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>trust</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>http</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>dashboard</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>spores</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>bft</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>ipfs</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>containers</artifactId></artifactItem>
-                <artifactItem><groupId>network.mycelium</groupId><artifactId>ram</artifactId></artifactItem>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId></artifactItem>
-                <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></artifactItem>
-              </artifactItems>
+              <includeScope>provided</includeScope>
+              <excludeTransitive>true</excludeTransitive>
+              <excludeArtifactIds>osgi.annotation</excludeArtifactIds>
             </configuration>
           </execution>
         </executions>

@@ -11,6 +11,7 @@
   <dependencies>
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
@@ -19,9 +20,7 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Not a bundle: it runs before there is a framework. -->
-      <plugin><groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><executions><execution><id>bnd-process</id><phase>none</phase></execution></executions></plugin>
-      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive combine.self="override"><addMavenDescriptor>false</addMavenDescriptor><manifest><mainClass>network.mycelium.launcher.NodeLauncher</mainClass></manifest></archive></configuration></plugin>
+      <plugin><artifactId>maven-jar-plugin</artifactId><configuration><archive><manifest><mainClass>network.mycelium.launcher.NodeLauncher</mainClass></manifest></archive></configuration></plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -34,6 +33,7 @@
               <includes>network/mycelium/files/*,network/mycelium/backup/*,network/mycelium/support/crypto/*,network/mycelium/node/text/TextFile*</includes>
               <artifactItems>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>files</artifactId></artifactItem>
+                <artifactItem><groupId>network.mycelium</groupId><artifactId>support</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>backup</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></artifactItem>
               </artifactItems>

@@ -25,14 +25,14 @@
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.runtime</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.images</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.network</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.secrets</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.qemu</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.runtime</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.images</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.network</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.secrets</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.qemu</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>

@@ -12,7 +12,7 @@
   <properties><argLine>-Djava.io.tmpdir=${tests.tmp} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders</argLine></properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
@@ -21,8 +21,8 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -10,7 +10,7 @@
   <description>Virtual machines on this machine, by QEMU.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.runtime</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.runtime</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>

@@ -21,12 +21,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Who may know whom: the rules of ARCHITECTURE.md, checked on the classes and the manifest of every module that the
-/// build makes a bundle of. A new one is covered by being there.
+/// Who may know whom: the rules of ARCHITECTURE.md, checked on the classes and the manifest of every bundle and
+/// library of the build. A new module is covered without an entry here.
 @Tag("core")
 @Tag("smoke")
 class ArchitectureIT {
@@ -58,10 +57,11 @@ class ArchitectureIT {
     private static JavaClasses classes() {
         // Of what is known it is enough to know the name.
         ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
-        Path launcher = ForeignPeers.checkout().resolve("minimal-core/launcher/target/classes/network/mycelium");
-        return new ClassFileImporter()
-                .importPaths(Stream.concat(MODULES.stream().map(BuiltModule::classes), Stream.of(launcher))
-                        .toList());
+        try {
+            return new ClassFileImporter().importPaths(BuiltModule.allClasses(ForeignPeers.checkout()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Set<String> exported() {
@@ -228,9 +228,6 @@ class ArchitectureIT {
             if (!module.headers().getValue("Bundle-License").startsWith("MIT")) {
                 broken.add(name + " names no licence; include bnd/common.bnd");
             }
-            if (isEmbedded(name)) {
-                continue;
-            }
             for (String imported : module.imports()) {
                 if (Layers.isOurs(imported) && !EXPORTED.contains(imported)) {
                     broken.add(name + " imports " + imported + ", which nobody exports; embed it or use an api");
@@ -243,13 +240,12 @@ class ArchitectureIT {
         assertThat(broken).isEmpty();
     }
 
+    /// `scripts/sdk` finds the apis by this name.
     @Test
-    void capabilities_outside_are_compiled_against_every_api() throws IOException {
-        String sdk = Files.readString(ForeignPeers.checkout().resolve("bnd/sdk/pom.xml"));
+    void every_api_is_in_a_directory_named_api() {
         assertThat(MODULES.stream().filter(BuiltModule::isApi))
                 .isNotEmpty()
-                .allSatisfy(api -> assertThat(sdk)
-                        .contains("<artifactId>" + api.name().replace("network.mycelium.", "") + "</artifactId>"));
+                .allSatisfy(api -> assertThat(api.path()).endsWith("/api"));
     }
 
     @Test
@@ -287,15 +283,6 @@ class ArchitectureIT {
         assertThat(Layers.mayKnow("http", "tuner")).isTrue();
         assertThat(Layers.mayKnow("http", "shell")).isFalse();
         assertThat(Layers.mayKnow("tuner", "http")).isFalse();
-    }
-
-    /// Plain Java that bundles embed, or that runs outside of a node.
-    private static boolean isEmbedded(String name) {
-        return name.endsWith(".core")
-                || TOOLS.test(name)
-                || name.endsWith("." + SIMULATION)
-                || name.matches("network\\.mycelium\\.ipfs\\.(store|exchange|content|gateway|replication)")
-                || name.matches("network\\.mycelium\\.containers\\.(runtime|images|network|secrets|machines\\..*)");
     }
 
     private static boolean isJdk(String name) {

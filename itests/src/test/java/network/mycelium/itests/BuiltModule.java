@@ -13,10 +13,10 @@ import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A module of the build that was made into a bundle, or into classes that bundles embed.
+/// A module of the build that is a bundle.
 ///
 /// @param path within the checkout
-/// @param classes the folder of its own classes, without those of others that it embeds
+/// @param classes the directory of its classes under `network.mycelium`
 record BuiltModule(String path, Path classes, Attributes headers) {
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
     /// A package of an OSGi header; what stands in quotes is no package.
@@ -24,29 +24,45 @@ record BuiltModule(String path, Path classes, Attributes headers) {
 
     private static final Pattern COMPONENT = Pattern.compile("mycelium\\.component=\"?([\\w-]+)");
 
-    /// All that the build makes bundles of, in its order.
+    /// Tools of the build and of the tests.
+    private static final Pattern TOOL = Pattern.compile("bnd/.*|itests.*|bench|.*/(distribution|schemas)");
+
+    /// All bundles, in the order of the build.
     ///
-    /// @throws IllegalStateException if one was not built, for whoever checks all must not miss one
+    /// @throws IllegalStateException if one was not built
     static List<BuiltModule> all(Path checkout) throws IOException {
         List<BuiltModule> modules = new ArrayList<>();
-        Matcher module = MODULE.matcher(Files.readString(checkout.resolve("pom.xml")));
-        while (module.find()) {
-            Path folder = checkout.resolve(module.group(1));
-            boolean isBundle = Files.exists(folder.resolve("bnd.bnd"));
-            if (!isBundle || !Files.isDirectory(folder.resolve("src/main/java"))) {
-                continue;
-            }
-            Path classes = folder.resolve("target/classes");
-            Path manifest = classes.resolve("META-INF/MANIFEST.MF");
-            if (!Files.exists(manifest)) {
-                throw new IllegalStateException(module.group(1) + " was not built; run ./mycelium test AREA");
-            }
-            try (var in = Files.newInputStream(manifest)) {
-                Path own = classes.resolve("network/mycelium");
-                modules.add(new BuiltModule(module.group(1), own, new Manifest(in).getMainAttributes()));
+        for (String path : paths(checkout)) {
+            if (Files.exists(checkout.resolve(path).resolve("bnd.bnd"))) {
+                Path classes = classes(checkout, path);
+                try (var in = Files.newInputStream(classes.resolve("../../META-INF/MANIFEST.MF"))) {
+                    modules.add(new BuiltModule(path, classes, new Manifest(in).getMainAttributes()));
+                }
             }
         }
         return modules;
+    }
+
+    /// The class directories of all bundles, of the libraries that they embed, and of the launcher.
+    static List<Path> allClasses(Path checkout) throws IOException {
+        return paths(checkout).stream().map(path -> classes(checkout, path)).toList();
+    }
+
+    private static List<String> paths(Path checkout) throws IOException {
+        return MODULE.matcher(Files.readString(checkout.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .filter(path -> !TOOL.matcher(path).matches())
+                .filter(path -> Files.isDirectory(checkout.resolve(path).resolve("src/main/java")))
+                .toList();
+    }
+
+    private static Path classes(Path checkout, String path) {
+        Path classes = checkout.resolve(path).resolve("target/classes/network/mycelium");
+        if (!Files.isDirectory(classes)) {
+            throw new IllegalStateException(path + " was not built; run ./mycelium test AREA");
+        }
+        return classes;
     }
 
     /// Its symbolic name.
