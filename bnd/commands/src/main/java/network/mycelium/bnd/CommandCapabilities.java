@@ -62,9 +62,9 @@ public final class CommandCapabilities implements AnalyzerPlugin {
             listed.add(NAMESPACE, attributes);
         }
         String there = analyzer.getProperty(Constants.PROVIDE_CAPABILITY);
-        // What stands in a summary is no macro.
-        analyzer.setProperty(
-                Constants.PROVIDE_CAPABILITY, there + "," + listed.toString().replace("$", "\\$"));
+        // bnd would expand macros in help texts, and replace " ./" with the directory of the build.
+        String literal = listed.toString().replace("$", "\\$").replace("./", ".${def;mycelium.nothing}/");
+        analyzer.setProperty(Constants.PROVIDE_CAPABILITY, there + "," + literal);
     }
 
     /// @return what [CommandLister] wrote

@@ -82,12 +82,12 @@ class CommandCapabilitiesTest {
 
     @Test
     void the_root_bundle_of_a_component_lists_what_its_groups_say() throws Exception {
-        Parameters provided = build(COMPONENT, group("", "\"The weather; \\\"now\\\", in ${place}\""));
+        Parameters provided = build(COMPONENT, group("", "\"The weather; \\\"now\\\", in ${place} or ./here\""));
         assertThat(errors).isEmpty();
         assertThat(provided).containsKey("mycelium.component");
         assertThat(provided.get("mycelium.command"))
                 .containsEntry("mycelium.command", "weather:today")
-                .containsEntry("summary", "The weather; \"now\", in ${place}")
+                .containsEntry("summary", "The weather; \"now\", in ${place} or ./here")
                 .containsEntry("usage", "CITY [--wind]")
                 .containsEntry("access", "read-only")
                 .containsEntry("remote", "true");
