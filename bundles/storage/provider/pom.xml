@@ -13,6 +13,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId></dependency>
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.jdbc</artifactId><version>1.1.0</version><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>

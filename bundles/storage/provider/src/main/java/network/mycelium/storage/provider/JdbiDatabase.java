@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import network.mycelium.node.backup.Backup;
 import network.mycelium.node.backup.BackupSource;
 import network.mycelium.storage.Database;
 import network.mycelium.storage.StorageException;
+import network.mycelium.support.thread.Uninterruptible;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -173,12 +172,7 @@ public final class JdbiDatabase implements Database, BackupSource {
 
     /// On a thread that nobody interrupts: H2 may keep its file locked after an interrupted start.
     private static void openFile(Jdbi database) {
-        try {
-            CompletableFuture.runAsync(() -> database.open().close(), Thread::startVirtualThread)
-                    .join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        Uninterruptible.run("database-open", () -> database.open().close());
     }
 
     private DataSource dataSource(BundleContext context, Config config) throws SQLException {

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore;
+import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -297,7 +298,7 @@ public final class InstalledBundles {
     ///
     /// @return what went wrong, in words
     public List<String> remove(List<Bundle> bundles) {
-        return UninterruptibleCall.run("component-removal", () -> removeAll(bundles));
+        return Uninterruptible.call("component-removal", () -> removeAll(bundles));
     }
 
     private List<String> removeAll(List<Bundle> bundles) {
@@ -355,7 +356,7 @@ public final class InstalledBundles {
         if (stuck().stream().anyMatch(wiring().getDependencyClosure(bundles)::contains)) {
             return "a bundle that uses them does not stop";
         }
-        return UninterruptibleCall.run("component-rewiring", () -> {
+        return Uninterruptible.call("component-rewiring", () -> {
             boolean done = awaitRefresh(bundles);
             refresh(List.of());
             return done ? "" : "the framework did not refresh them within " + seconds(stopTimeout.get());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleReference;
 import org.osgi.framework.wiring.BundleWiring;
@@ -56,7 +57,7 @@ public final class ThreadLeaks {
 
     /// Names of the threads that are still there, and do not end in a moment.
     public List<String> find() {
-        return UninterruptibleCall.run("thread leaks", this::search);
+        return Uninterruptible.call("thread leaks", this::search);
     }
 
     private List<String> search() {

@@ -33,6 +33,7 @@ import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.node.resources.Resources;
+import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.Constants;
@@ -125,7 +126,7 @@ public final class Deployments implements InstanceHealth, LocalContainers {
                         .anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
                 .toList();
         if (!saving.isEmpty()) {
-            Uninterruptible.run("containers-save", () -> end(saving));
+            finish("containers-save", () -> end(saving));
         }
     }
 
@@ -281,7 +282,16 @@ public final class Deployments implements InstanceHealth, LocalContainers {
     public void deactivate() throws Exception {
         context.removeBundleListener(stopListener);
         listening.close();
-        Uninterruptible.run("containers-end", this::end);
+        finish("containers-end", this::end);
+    }
+
+    /// Clears the interrupt, which was meant to hurry this work and must not abort the cleanup after it.
+    private static void finish(String threadName, Uninterruptible.Work work) {
+        try {
+            Uninterruptible.run(threadName, work);
+        } finally {
+            Thread.interrupted();
+        }
     }
 
     private void end() throws InterruptedException {
