@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +27,7 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
@@ -127,9 +127,7 @@ public final class ApplyCommands implements CommandGroup {
         if (!plan.isDone() && !a.has("--yes")) {
             out.println(plan.text(true));
             isShown = true;
-            out.print("Apply these changes? [y/N] ");
-            out.flush();
-            if (!a.firstLineOf(INPUT).toLowerCase(Locale.ROOT).matches("y|yes")) {
+            if (!Confirmation.ask("Apply these changes?", a, out)) {
                 return "Nothing was changed. Use --yes to apply without confirmation.";
             }
         }

@@ -3,7 +3,6 @@ package network.mycelium.ipfs.provider.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.identity.NetworkIdentity;
@@ -12,6 +11,8 @@ import network.mycelium.ipfs.provider.Replicas.Pinned;
 import network.mycelium.ipfs.store.Pins;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.CommandException;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.UsageException;
 
@@ -23,7 +24,7 @@ record Unpinning(Pins pins, Replicas network, Arguments a, PrintStream out) {
     private static final String UNDO =
             "The blocks stay until the next garbage collection; until then `ipfs pin add CID` undoes this.";
 
-    Object run() throws IOException {
+    Object run() throws IOException, CommandException {
         if (a.has("--of")) {
             if (a.has("CID") || a.has("--all")) {
                 throw new UsageException("--of removes all pins of a member. Leave out the CID and --all.");
@@ -51,7 +52,7 @@ record Unpinning(Pins pins, Replicas network, Arguments a, PrintStream out) {
                 Map.of("cid", cid.toString()));
     }
 
-    private Object all(Cid cid) throws IOException {
+    private Object all(Cid cid) throws IOException, CommandException {
         Pinned pin = NetworkIdentity.needed(network)
                 .pin(cid)
                 .orElseThrow(
@@ -62,7 +63,7 @@ record Unpinning(Pins pins, Replicas network, Arguments a, PrintStream out) {
         return new Shown("%s is unpinned in the network. %s".formatted(cid, UNDO), Map.of("cid", cid.toString()));
     }
 
-    private Object ofMember(String member) throws IOException {
+    private Object ofMember(String member) throws IOException, CommandException {
         List<Pinned> owned = NetworkIdentity.needed(network).pinsOf(member);
         confirm(
                 "The pins of %s on %d roots are removed. Content that no other member pins is dropped:"
@@ -74,25 +75,19 @@ record Unpinning(Pins pins, Replicas network, Arguments a, PrintStream out) {
                 Map.of("cids", owned.stream().map(pin -> pin.root().toString()).toList()));
     }
 
-    private void confirm(String what, List<Pinned> affected) throws IOException {
+    private void confirm(String what, List<Pinned> affected) throws IOException, CommandException {
         if (a.has("--yes")) {
             return;
         }
-        if (a.has("--json")) {
-            throw new UsageException("This drops content. `ipfs replicas` shows it; add --yes to do it.");
-        }
-        out.println(what);
+        var preview = new StringBuilder(what);
         affected.stream()
                 .limit(MAX_SHOWN)
-                .forEach(pin -> out.printf(
-                        "  %s  %d bytes, pinned by %s%n", pin.root(), pin.bytes(), String.join(", ", pin.owners())));
+                .forEach(pin -> preview.append("\n  %s  %d bytes, pinned by %s"
+                        .formatted(pin.root(), pin.bytes(), String.join(", ", pin.owners()))));
         if (affected.size() > MAX_SHOWN) {
-            out.printf("  and %d more; `ipfs replicas --of MEMBER` lists all%n", affected.size() - MAX_SHOWN);
+            preview.append(
+                    "\n  and %d more; `ipfs replicas --of MEMBER` lists all".formatted(affected.size() - MAX_SHOWN));
         }
-        out.print("Do that? [y/N] ");
-        out.flush();
-        if (!a.firstLineOf("-").toLowerCase(Locale.ROOT).matches("y|yes")) {
-            throw new IOException("Nothing was changed. --yes does it without asking.");
-        }
+        Confirmation.require(preview.toString(), a, out);
     }
 }

@@ -19,6 +19,7 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.provider.backup.Backup;

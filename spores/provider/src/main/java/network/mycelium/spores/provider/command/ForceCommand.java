@@ -7,6 +7,7 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.spores.provider.group.ForcePlan;
 import network.mycelium.spores.provider.group.PrimarySpore;
 import org.osgi.service.component.annotations.Component;

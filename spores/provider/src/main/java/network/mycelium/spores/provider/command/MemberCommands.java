@@ -18,6 +18,7 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import network.mycelium.spores.Coordination;

@@ -27,7 +27,7 @@ import network.mycelium.containers.provider.command.MachineChanges.Change;
 import network.mycelium.containers.provider.command.SnapshotOrders.Asking;
 import network.mycelium.containers.provider.machine.StoredDisk;
 import network.mycelium.containers.runtime.RuntimeFault;
-import network.mycelium.node.command.CommandException;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 
@@ -81,12 +81,6 @@ record DiskOrders(MachineChanges changes, Asking asking, Signing signing, Downlo
                         disk.copy().modified());
     }
 
-    private static void confirm(boolean isConfirmed, String preview) throws CommandException {
-        if (!isConfirmed) {
-            throw new CommandException(1, "%s%nNothing was changed. Add --yes to do it.".formatted(preview));
-        }
-    }
-
     private String retained(String instance) {
         return changes.current(instance)
                 .map(disk -> " It no longer sees the data of %s, which is retained.".formatted(shown(disk)))
@@ -108,7 +102,7 @@ record DiskOrders(MachineChanges changes, Asking asking, Signing signing, Downlo
 
     void reset(String instance, boolean isConfirmed) throws Exception {
         Change change = changes.check(document(instance), MachineChanges.order(Optional.empty()));
-        confirm(
+        Confirmation.requireYes(
                 isConfirmed,
                 "%s would restart from a new disk of its image.%s".formatted(instance, retained(instance)));
         signing.sign(change);
@@ -123,7 +117,7 @@ record DiskOrders(MachineChanges changes, Asking asking, Signing signing, Downlo
             wanted = before.with("image", answer.get("image"));
         }
         Change change = changes.check(wanted, MachineChanges.order(Optional.of(id)));
-        confirm(
+        Confirmation.requireYes(
                 isConfirmed,
                 "%s would restart from %s.%s"
                         .formatted(instance, shown(disk), disk.role() == Role.CURRENT ? "" : retained(instance)));
@@ -163,7 +157,7 @@ record DiskOrders(MachineChanges changes, Asking asking, Signing signing, Downlo
         List<Located> all = changes.disks(instance);
         boolean isLastThere =
                 all.stream().filter(other -> other.peer().equals(disk.peer())).count() == 1;
-        confirm(
+        Confirmation.requireYes(
                 isConfirmed,
                 "This would permanently delete %s%s.%s"
                         .formatted(

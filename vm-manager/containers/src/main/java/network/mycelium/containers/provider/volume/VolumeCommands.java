@@ -35,9 +35,9 @@ import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandBuilder;
-import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.Table;
@@ -203,7 +203,7 @@ public final class VolumeCommands implements CommandGroup {
         String plan = (empty ? "start empty on " + node.name() : "run from " + described(chosen))
                 + (left.isEmpty() ? "." : ", without what was written to %s. That copy is kept.".formatted(left));
         plan += empty ? "" : lacking(deployment, chosen);
-        confirm(a.has(YES), "%s would %s".formatted(instance, plan));
+        Confirmation.requireYes(a.has(YES), "%s would %s".formatted(instance, plan));
         states.choose(key(instance), replica, node.peer(), empty);
         return statements.waits("directive", key(instance))
                 ? statements.told("directive", key(instance))
@@ -228,12 +228,6 @@ public final class VolumeCommands implements CommandGroup {
                                 one.node(),
                                 Sizes.text(one.copy().bytes())))
                 .collect(Collectors.joining(", "));
-    }
-
-    private static void confirm(boolean yes, String preview) throws CommandException {
-        if (!yes) {
-            throw new CommandException(1, preview + "\nNothing was changed. Add --yes to do it.");
-        }
     }
 
     private static VolumeName name(String text) {
@@ -277,7 +271,7 @@ public final class VolumeCommands implements CommandGroup {
         Optional<VolumeInfo> old = find(name.toString());
         if (old.isPresent()) {
             requireUnused(name.toString());
-            confirm(
+            Confirmation.requireYes(
                     yes,
                     "The import would replace %s (%s), which would be kept under another name."
                             .formatted(name, Sizes.text(old.get().bytes())));
@@ -318,7 +312,7 @@ public final class VolumeCommands implements CommandGroup {
             case RETAINED -> "No deployment uses it.";
             case CACHE -> "Its snapshots in the network are retained.";
         };
-        confirm(
+        Confirmation.requireYes(
                 a.has(YES),
                 "This would delete %s (%s) from this node. %s".formatted(name, Sizes.text(volume.bytes()), what));
         store.remove(name);

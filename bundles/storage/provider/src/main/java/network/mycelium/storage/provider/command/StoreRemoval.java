@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandException;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.UsageException;
@@ -30,7 +31,7 @@ record StoreRemoval(StoreAdmin admin, StoreMaintenance maintenance, InstantSourc
         String bundle = a.word(0);
         List<Store> stores = named(a);
         if (a.has("--purge")) {
-            confirm("These stores will be deleted, and cannot be restored:\n" + listed(stores), a, out);
+            Confirmation.require("These stores will be deleted, and cannot be restored:\n" + listed(stores), a, out);
             stores.forEach(store -> admin.remove(bundle, store.name()));
             return new Shown("%d stores were deleted.".formatted(stores.size()), Map.of("removed", stores.size()));
         }
@@ -88,24 +89,5 @@ record StoreRemoval(StoreAdmin admin, StoreMaintenance maintenance, InstantSourc
         return stores.stream()
                 .map(store -> "  %s (%s, %s)".formatted(store.name(), store.kind(), Sizes.text(store.bytes())))
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static void confirm(String preview, Arguments a, PrintStream out) throws IOException, CommandException {
-        String refusal = "Nothing was changed. Add --yes to continue without a question.";
-        if (a.has("--json")) {
-            if (!a.has("--yes")) {
-                throw new CommandException(1, preview + "\n" + refusal);
-            }
-            return;
-        }
-        out.println(preview);
-        if (!a.has("--yes")) {
-            out.print("Continue? [y/N] ");
-            out.flush();
-            if (!a.firstLineOf("-").matches("(?i)y|yes")) {
-                out.println();
-                throw new CommandException(1, refusal);
-            }
-        }
     }
 }
