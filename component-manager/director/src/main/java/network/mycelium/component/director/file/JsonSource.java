@@ -1,6 +1,7 @@
 package network.mycelium.component.director.file;
 
 import network.mycelium.node.command.JsonText;
+import network.mycelium.support.json.FieldPaths;
 
 /// Reads JSON that may have comments (`//`, `/* */`, `#`) and trailing commas, and records where its values are.
 final class JsonSource {
@@ -91,7 +92,7 @@ final class JsonSource {
             case '{' -> {
                 for (at++; !ends('}'); ) {
                     int named = line;
-                    String inner = Places.field(path, (String) JsonText.parse(string()));
+                    String inner = FieldPaths.field(path, (String) JsonText.parse(string()));
                     space();
                     at++;
                     value(inner);
@@ -101,7 +102,7 @@ final class JsonSource {
             case '[' -> {
                 int item = 0;
                 for (at++; !ends(']'); item++) {
-                    value(Places.item(path, item));
+                    value(FieldPaths.item(path, item));
                 }
             }
             case '"' -> string();

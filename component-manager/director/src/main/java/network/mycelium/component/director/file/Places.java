@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.support.json.FieldPaths;
 
 /// The line of each value of an apply file by its path, such as `directives.weather.on` or `ports[0]`, and the text of
 /// each fractional number.
@@ -18,14 +19,6 @@ final class Places {
     private final Map<String, Integer> lines = new HashMap<>();
     private final Map<String, String> literals = new HashMap<>();
     private long used;
-
-    static String field(String path, String name) {
-        return path.isEmpty() ? name : path + "." + name;
-    }
-
-    static String item(String path, int index) {
-        return path + "[" + index + "]";
-    }
 
     /// @param size of the value in characters
     /// @throws IllegalArgumentException if the file has too many values
@@ -57,12 +50,12 @@ final class Places {
             case Double _ -> literals.get(path);
             case Map<?, ?> map -> {
                 Map<Object, Object> all = new LinkedHashMap<>();
-                map.forEach((name, inner) -> all.put(name, asWritten(field(path, name.toString()), inner)));
+                map.forEach((name, inner) -> all.put(name, asWritten(FieldPaths.field(path, name.toString()), inner)));
                 yield all;
             }
             case List<?> list -> {
                 List<Object> all = new ArrayList<>();
-                list.forEach(inner -> all.add(asWritten(item(path, all.size()), inner)));
+                list.forEach(inner -> all.add(asWritten(FieldPaths.item(path, all.size()), inner)));
                 yield all;
             }
             case null, default -> value;
@@ -73,7 +66,7 @@ final class Places {
     int line(String path) {
         String known = path;
         while (!known.isEmpty() && !lines.containsKey(known)) {
-            known = known.substring(0, Math.max(0, Math.max(known.lastIndexOf('.'), known.lastIndexOf('['))));
+            known = FieldPaths.parent(known);
         }
         return lines.getOrDefault(known, 1);
     }

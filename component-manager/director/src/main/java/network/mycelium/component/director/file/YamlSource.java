@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import network.mycelium.support.json.FieldPaths;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -180,7 +181,7 @@ final class YamlSource {
         }
         List<Object> list = new ArrayList<>();
         while (parser.next() instanceof NodeEvent item) {
-            list.add(value(item, Places.item(path, list.size()), depth + 1));
+            list.add(value(item, FieldPaths.item(path, list.size()), depth + 1));
         }
         return list;
     }
@@ -192,7 +193,7 @@ final class YamlSource {
             if (!(event instanceof ScalarEvent key)) {
                 throw invalid(event, path, "a key must be text");
             }
-            String inner = Places.field(path, key.getValue());
+            String inner = FieldPaths.field(path, key.getValue());
             if (map.containsKey(key.getValue())) {
                 throw invalid(key, inner, "this key is given twice");
             }
@@ -208,14 +209,14 @@ final class YamlSource {
 
     /// `<<: *defaults`: the mapping's own keys win, then those of the earlier source.
     private void merge(Map<String, Object> map, Event key, String path, int depth) {
-        String from = Places.field(path, MERGE);
+        String from = FieldPaths.field(path, MERGE);
         Object merged = map.remove(MERGE);
         List<?> sources = merged instanceof List<?> list ? list : Collections.singletonList(merged);
         for (int i = 0; i < sources.size(); i++) {
             if (!(sources.get(i) instanceof Map<?, ?> fields)) {
                 throw invalid(key, from, "expected a mapping or a list of mappings");
             }
-            copyFields(fields, merged instanceof List ? Places.item(from, i) : from, map, path, depth);
+            copyFields(fields, merged instanceof List ? FieldPaths.item(from, i) : from, map, path, depth);
         }
     }
 
@@ -230,7 +231,7 @@ final class YamlSource {
             case List<?> list -> {
                 List<Object> items = new ArrayList<>();
                 for (int i = 0; i < list.size(); i++) {
-                    items.add(copy(list.get(i), Places.item(from, i), Places.item(to, i), depth + 1));
+                    items.add(copy(list.get(i), FieldPaths.item(from, i), FieldPaths.item(to, i), depth + 1));
                 }
                 return items;
             }
@@ -244,7 +245,7 @@ final class YamlSource {
         source.forEach((key, value) -> {
             String name = key.toString();
             if (!target.containsKey(name)) {
-                target.put(name, copy(value, Places.field(from, name), Places.field(to, name), depth + 1));
+                target.put(name, copy(value, FieldPaths.field(from, name), FieldPaths.field(to, name), depth + 1));
             }
         });
     }

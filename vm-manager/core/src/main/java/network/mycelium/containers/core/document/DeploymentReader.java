@@ -25,6 +25,7 @@ import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.node.command.SecretNames;
+import network.mycelium.support.json.Fields;
 
 /// What the fields of a document mean, and what they are where they are missing.
 final class DeploymentReader {

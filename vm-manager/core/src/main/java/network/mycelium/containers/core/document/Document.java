@@ -9,6 +9,8 @@ import java.util.Map;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.support.json.FieldException;
+import network.mycelium.support.json.Fields;
 
 /// A deployment and the JSON that it stands in. All that is there is kept, whether this version knows it or not: what
 /// changes a document changes single fields. Fields that begin with `x-` belong to whoever wrote them, such as an
@@ -34,21 +36,21 @@ public final class Document {
         unknown = List.copyOf(unasked);
         int bytes = text().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_BYTES) {
-            throw new Fault(
+            throw new FieldException(
                     "",
                     "A deployment has at most %d bytes, not %d: put long values into config"
                             .formatted(MAX_BYTES, bytes));
         }
     }
 
-    /// @throws Fault if a field makes no sense, beginning with its path
+    /// @throws FieldException if a field makes no sense, beginning with its path
     /// @throws IllegalArgumentException if it is no JSON
     public static Document parse(String json) {
         if (json.length() > 4 * MAX_BYTES) {
-            throw new Fault("", "A deployment has at most %d bytes".formatted(MAX_BYTES));
+            throw new FieldException("", "A deployment has at most %d bytes".formatted(MAX_BYTES));
         }
         if (!(JsonText.parse(json) instanceof Map<?, ?> map)) {
-            throw new Fault("", "A deployment is a JSON object, in braces");
+            throw new FieldException("", "A deployment is a JSON object, in braces");
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         map.forEach((name, value) -> fields.put(name.toString(), value));
@@ -56,7 +58,7 @@ public final class Document {
     }
 
     /// @param fields values as [JsonText] reads them
-    /// @throws Fault as [#parse]
+    /// @throws FieldException as [#parse]
     public static Document of(Map<String, Object> fields) {
         // So that integers of all sizes, and whatever can be written, come out as JSON has them.
         return parse(Json.write(fields));

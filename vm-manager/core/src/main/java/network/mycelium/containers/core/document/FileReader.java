@@ -13,6 +13,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Given;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.Volume.Kind;
+import network.mycelium.support.json.Fields;
 
 /// What a container finds in its file system beside its image: volumes, config, secrets.
 final class FileReader {

@@ -6,6 +6,7 @@ import network.mycelium.containers.core.Health;
 import network.mycelium.containers.core.Health.Kind;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Port.Protocol;
+import network.mycelium.support.json.Fields;
 
 /// When a container serves. Without a word about it: when its image's check passes, else when its first port takes
 /// connections, or else while it runs.

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.Machine;
+import network.mycelium.support.json.Fields;
 
 /// The field `machine`, and what a virtual machine cannot have.
 final class MachineReader {

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Port.Protocol;
+import network.mycelium.support.json.Fields;
 
 /// Ports as objects, as numbers, or as `80`, `80:8080`, `53/udp`: at the service, in the container, protocol.
 final class PortReader {

@@ -13,6 +13,7 @@ import network.mycelium.containers.core.Port.Protocol;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.Volume;
+import network.mycelium.support.json.FieldException;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,7 +147,7 @@ class DocumentTest {
     void a_fault_is_told_with_its_place(String fields, String said) {
         String name = fields.contains("'name'") ? "" : "'name': 'web', ";
         String json = "{%s'image': 'nginx', %s}".formatted(name, fields).replace('\'', '"');
-        assertThatThrownBy(() -> Document.parse(json)).isInstanceOf(Fault.class).hasMessageStartingWith(said);
+        assertThatThrownBy(() -> Document.parse(json)).isInstanceOf(FieldException.class).hasMessageStartingWith(said);
     }
 
     @Test

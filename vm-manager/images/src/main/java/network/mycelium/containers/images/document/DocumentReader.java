@@ -12,6 +12,7 @@ import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageHealth;
 import network.mycelium.containers.images.model.Platform;
+import network.mycelium.support.json.Fields;
 
 /// Reads the documents of images, as OCI's image specification 1.1 and Docker's second version have them. Whatever
 /// stands in them comes from strangers: sizes, counts and types are checked, and unknown fields are skipped.
@@ -26,16 +27,19 @@ public final class DocumentReader {
     private static final int MAX_MANIFESTS = 1_000;
     private static final int MAX_ANNOTATIONS = 1_000;
     private static final int MAX_WORDS = 10_000;
-    private static final int MAX_BLOB_BITS = 50;
+    private static final long MAX_BLOB = (1L << 50) - 1;
 
     private DocumentReader() {}
 
     /// @param type what it is said to be by who gave it; empty if nobody said
     /// @throws ImageFault if it is neither index nor manifest, or could be taken for both
     public static Document read(byte[] json, String type) throws ImageFault {
-        Fields fields = Fields.parse("The image's document", json, MAX_DOCUMENT);
-        String own = fields.text("mediaType");
-        if (fields.has("fsLayers") || fields.has("schemaVersion") && fields.number("schemaVersion") != 2) {
+        return ImageJson.object("The image's document", json, MAX_DOCUMENT, fields -> document(fields, type));
+    }
+
+    private static Document document(Fields fields, String type) throws ImageFault {
+        String own = fields.text("mediaType", "");
+        if (fields.has("fsLayers") || number(fields, "schemaVersion", 2) != 2) {
             throw new ImageFault(
                     "The image is in Docker's first format, which nobody writes any more. Push it anew with a present tool.");
         }
@@ -53,59 +57,51 @@ public final class DocumentReader {
         return index ? index(fields, known) : manifest(fields, known);
     }
 
-    private static Document index(Fields fields, String type) throws ImageFault {
-        List<Descriptor> manifests = descriptors(fields, "manifests", MAX_MANIFESTS);
+    private static Document index(Fields fields, String type) {
+        List<Descriptor> manifests = fields.objects("manifests", MAX_MANIFESTS, DocumentReader::descriptor);
         return new Document.Index(
                 MediaTypes.isIndex(type) ? type : MediaTypes.INDEX,
                 manifests,
-                fields.map("annotations", MAX_ANNOTATIONS));
+                fields.pairsAsWritten("annotations", MAX_ANNOTATIONS));
     }
 
-    private static Document manifest(Fields fields, String type) throws ImageFault {
+    private static Document manifest(Fields fields, String type) {
         Optional<Descriptor> subject =
                 fields.has("subject") ? Optional.of(descriptor(fields.object("subject"))) : Optional.empty();
         return new Document.Manifest(
                 MediaTypes.isManifest(type) ? type : MediaTypes.MANIFEST,
-                fields.text("artifactType"),
+                fields.text("artifactType", ""),
                 descriptor(fields.object("config")),
-                descriptors(fields, "layers", MAX_LAYERS),
+                fields.objects("layers", MAX_LAYERS, DocumentReader::descriptor),
                 subject,
-                fields.map("annotations", MAX_ANNOTATIONS));
+                fields.pairsAsWritten("annotations", MAX_ANNOTATIONS));
     }
 
-    private static List<Descriptor> descriptors(Fields fields, String name, int max) throws ImageFault {
-        List<Descriptor> all = new ArrayList<>();
-        for (Fields each : fields.objects(name, max)) {
-            all.add(descriptor(each));
+    private static Descriptor descriptor(Fields fields) {
+        if (!fields.has("size")) {
+            throw fields.fault("size", "this field is required");
         }
-        return all;
-    }
-
-    private static Descriptor descriptor(Fields fields) throws ImageFault {
-        long size = fields.number("size");
-        if (size < 0 || size >>> MAX_BLOB_BITS != 0) {
-            throw fields.wrong("size");
-        }
+        long size = fields.whole("size", 0, 0, MAX_BLOB);
         Optional<Platform> platform =
                 fields.has("platform") ? Optional.of(platform(fields.object("platform"))) : Optional.empty();
         return new Descriptor(
-                fields.text("mediaType"),
-                digest(fields.text("digest")),
+                fields.text("mediaType", ""),
+                digest(fields, "digest", fields.text("digest", "")),
                 size,
                 platform,
-                fields.map("annotations", MAX_ANNOTATIONS));
+                fields.pairsAsWritten("annotations", MAX_ANNOTATIONS));
     }
 
-    private static Digest digest(String text) throws ImageFault {
+    private static Digest digest(Fields fields, String name, String text) {
         try {
             return Digest.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new ImageFault("The image's document cannot be used: " + e.getMessage(), e);
+            throw fields.fault(name, e.getMessage());
         }
     }
 
-    private static Platform platform(Fields fields) throws ImageFault {
-        return new Platform(fields.text("os"), fields.text("architecture"), fields.text("variant"));
+    private static Platform platform(Fields fields) {
+        return new Platform(fields.text("os", ""), fields.text("architecture", ""), fields.text("variant", ""));
     }
 
     /// An image in an archive that `docker save` writes: names of files there.
@@ -113,17 +109,23 @@ public final class DocumentReader {
 
     /// Reads what `docker save` writes into `manifest.json`.
     public static List<Saved> saved(byte[] json) throws ImageFault {
-        List<Saved> all = new ArrayList<>();
-        for (Fields image : Fields.parseAll("The archive's manifest.json", json, MAX_DOCUMENT, MAX_MANIFESTS)) {
-            all.add(new Saved(
-                    image.text("Config"), image.texts("RepoTags", MAX_MANIFESTS), image.texts("Layers", MAX_LAYERS)));
-        }
-        return all;
+        return ImageJson.objects(
+                "The archive's manifest.json",
+                json,
+                MAX_DOCUMENT,
+                MAX_MANIFESTS,
+                image -> new Saved(
+                        image.text("Config", ""),
+                        image.texts("RepoTags", MAX_MANIFESTS),
+                        image.texts("Layers", MAX_LAYERS)));
     }
 
     /// @throws ImageFault if it is no configuration of an image
     public static ConfigDocument config(byte[] json) throws ImageFault {
-        Fields fields = Fields.parse("The image's configuration", json, MAX_CONFIG);
+        return ImageJson.object("The image's configuration", json, MAX_CONFIG, DocumentReader::config);
+    }
+
+    private static ConfigDocument config(Fields fields) {
         Fields config = fields.object("config");
         Map<String, String> environment = new LinkedHashMap<>();
         for (String line : config.texts("Env", MAX_WORDS)) {
@@ -134,7 +136,7 @@ public final class DocumentReader {
         }
         List<Digest> layers = new ArrayList<>();
         for (String layer : fields.object("rootfs").texts("diff_ids", MAX_LAYERS)) {
-            layers.add(digest(layer));
+            layers.add(digest(fields, "rootfs.diff_ids", layer));
         }
         return new ConfigDocument(
                 platform(fields),
@@ -142,16 +144,16 @@ public final class DocumentReader {
                         config.texts("Entrypoint", MAX_WORDS),
                         config.texts("Cmd", MAX_WORDS),
                         environment,
-                        config.text("WorkingDir"),
-                        config.text("User"),
-                        config.names("ExposedPorts", MAX_WORDS),
-                        config.names("Volumes", MAX_WORDS),
-                        config.text("StopSignal"),
+                        config.text("WorkingDir", ""),
+                        config.text("User", ""),
+                        set(config, "ExposedPorts"),
+                        set(config, "Volumes"),
+                        config.text("StopSignal", ""),
                         health(config)),
                 layers);
     }
 
-    private static Optional<ImageHealth> health(Fields config) throws ImageFault {
+    private static Optional<ImageHealth> health(Fields config) {
         Fields check = config.object("Healthcheck");
         List<String> test = check.texts("Test", MAX_WORDS);
         if (test.size() < 2 || !List.of("CMD", "CMD-SHELL").contains(test.getFirst())) {
@@ -173,7 +175,17 @@ public final class DocumentReader {
     }
 
     /// Docker writes 0 for a default.
-    private static long positive(Fields fields, String name, long otherwise) throws ImageFault {
-        return fields.has(name) && fields.number(name) > 0 ? fields.number(name) : otherwise;
+    private static long positive(Fields fields, String name, long otherwise) {
+        long number = number(fields, name, 0);
+        return number > 0 ? number : otherwise;
+    }
+
+    private static long number(Fields fields, String name, long otherwise) {
+        return fields.whole(name, otherwise, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /// Go programs write a set as the field names of an object.
+    private static List<String> set(Fields fields, String name) {
+        return fields.names(name, MAX_WORDS).stream().sorted().toList();
     }
 }

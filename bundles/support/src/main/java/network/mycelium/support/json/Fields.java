@@ -1,8 +1,9 @@
-package network.mycelium.containers.core.document;
+package network.mycelium.support.json;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,59 +12,69 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// The fields of one object, each with its path, so that whoever wrote it finds the fault. Those that nobody asks for
-/// are unknown.
-final class Fields {
-    static final int MAX_TEXT = 4096;
-    /// Names that begin with as many characters alike may be mistaken for each other.
+/// Reads the typed fields of one parsed JSON or YAML object. A null value counts as absent. Each method throws a
+/// [FieldException] that starts with the path of the field. Not thread-safe.
+public final class Fields {
+    /// The maximum length of a string in a document that a user wrote.
+    public static final int MAX_TEXT = 4096;
+    /// An unknown name that shares a prefix of this length with a known one is probably a typo.
     private static final int ALIKE = 4;
 
     private final String path;
-    private final Map<String, Object> values;
+    private final Map<?, ?> values;
+    private final boolean strict;
     private final Set<String> asked = new HashSet<>();
     private final List<String> unknown;
 
-    private Fields(String path, Map<String, Object> values, List<String> unknown) {
+    private Fields(String path, Map<?, ?> values, boolean strict, List<String> unknown) {
         this.path = path;
         this.values = values;
+        this.strict = strict;
         this.unknown = unknown;
     }
 
-    /// @param unknown gets the paths of fields that nobody asked for, when each object is [#done]
-    static Fields of(Map<String, Object> values, List<String> unknown) {
-        return new Fields("", values, unknown);
+    /// For a document that a user wrote. A string has at most [#MAX_TEXT] characters, and no NUL.
+    ///
+    /// @param unknown receives the paths of the fields that were not read, when an object is [#done]
+    public static Fields of(Map<String, Object> values, List<String> unknown) {
+        return new Fields("", values, true, unknown);
     }
 
-    Fault fault(String name, String message) {
-        return new Fault(at(name), message);
+    /// For a document of another program, whose size the caller has limited. Any string is valid.
+    public static Fields lenient(Map<?, ?> values) {
+        return new Fields("", values, false, new ArrayList<>());
+    }
+
+    /// An error about a field, or about this object if the name is empty.
+    public FieldException fault(String name, String message) {
+        return new FieldException(at(name), message);
     }
 
     private String at(String name) {
-        return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
+        return name.isEmpty() ? path : FieldPaths.field(path, name);
     }
 
-    /// Null if it is not there, or null.
+    /// Null if it is absent.
     private Object value(String name) {
         asked.add(name);
         return values.get(name);
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return value(name) != null;
     }
 
-    boolean isText(String name, String text) {
+    public boolean isText(String name, String text) {
         return text.equals(value(name));
     }
 
-    String text(String name, String otherwise) {
+    public String text(String name, String otherwise) {
         Object value = value(name);
         return value == null ? otherwise : checked(name, value);
     }
 
-    /// @param form that it must have
-    /// @param meaning that in words, after "is not"
-    String text(String name, String otherwise, Pattern form, String meaning) {
+    /// @param meaning describes the form, for error messages
+    public String text(String name, String otherwise, Pattern form, String meaning) {
         String text = text(name, otherwise);
         if (!text.equals(otherwise) && !form.matcher(text).matches()) {
             throw fault(name, "\"%s\" is not %s".formatted(shown(text), meaning));
@@ -75,16 +86,16 @@ final class Fields {
         if (!(value instanceof String text)) {
             throw fault(name, "this must be text in quotes");
         }
-        if (text.length() > MAX_TEXT) {
+        if (strict && text.length() > MAX_TEXT) {
             throw fault(name, "this has more than %d characters".formatted(MAX_TEXT));
         }
-        if (text.indexOf('\0') >= 0) {
+        if (strict && text.indexOf('\0') >= 0) {
             throw fault(name, "this has a character of value 0");
         }
         return text;
     }
 
-    long whole(String name, long otherwise, long least, long most) {
+    public long whole(String name, long otherwise, long least, long most) {
         Object value = value(name);
         if (value == null) {
             return otherwise;
@@ -95,11 +106,11 @@ final class Fields {
         return number;
     }
 
-    int number(String name, int otherwise, int least, int most) {
+    public int number(String name, int otherwise, int least, int most) {
         return (int) whole(name, otherwise, least, most);
     }
 
-    double real(String name, double otherwise, double least, double most) {
+    public double real(String name, double otherwise, double least, double most) {
         Object value = value(name);
         if (value == null) {
             return otherwise;
@@ -110,7 +121,7 @@ final class Fields {
         return number.doubleValue();
     }
 
-    boolean truth(String name, boolean otherwise) {
+    public boolean truth(String name, boolean otherwise) {
         Object value = value(name);
         if (value == null) {
             return otherwise;
@@ -121,8 +132,8 @@ final class Fields {
         return truth;
     }
 
-    /// Written in small letters with hyphens, as `blue-green`.
-    <E extends Enum<E>> E choice(String name, E otherwise) {
+    /// An enum constant in lower case with hyphens, such as `blue-green`.
+    public <E extends Enum<E>> E choice(String name, E otherwise) {
         String text = text(name, word(otherwise));
         E[] all = otherwise.getDeclaringClass().getEnumConstants();
         List<String> words = new ArrayList<>();
@@ -135,50 +146,67 @@ final class Fields {
         throw fault(name, "\"%s\" is none of %s".formatted(shown(text), String.join(", ", words)));
     }
 
-    static String word(Enum<?> value) {
+    public static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    List<String> texts(String name, int most) {
-        List<Object> items = items(name, most);
+    public List<String> texts(String name, int most) {
+        List<?> items = items(name, most);
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
-            texts.add(checked("%s[%d]".formatted(name, i), items.get(i)));
+            texts.add(checked(FieldPaths.item(name, i), items.get(i)));
         }
         return List.copyOf(texts);
     }
 
-    Map<String, String> pairs(String name, int most) {
+    /// An object of strings, sorted by name.
+    public Map<String, String> pairs(String name, int most) {
+        return Collections.unmodifiableMap(new TreeMap<>(pairsAsWritten(name, most)));
+    }
+
+    /// An object of strings, in the order of the document.
+    public Map<String, String> pairsAsWritten(String name, int most) {
         Fields object = object(name);
-        if (object.values.size() > most) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (String key : names(name, most)) {
+            pairs.put(key, object.checked(key, object.values.get(key)));
+        }
+        return pairs;
+    }
+
+    /// The field names of an object, in the order of the document.
+    public List<String> names(String name, int most) {
+        Set<?> names = object(name).values.keySet();
+        if (names.size() > most) {
             throw fault(name, "there are more than %d of them".formatted(most));
         }
-        Map<String, String> pairs = new TreeMap<>();
-        object.values.forEach((key, value) -> pairs.put(key, object.checked(key, value)));
-        return Collections.unmodifiableMap(pairs);
+        return names.stream().map(String::valueOf).toList();
     }
 
-    /// Empty if it is not there.
-    @SuppressWarnings("unchecked") // the reader of JSON has texts alone as names
-    Fields object(String name) {
+    /// Empty if it is absent.
+    public Fields object(String name) {
         Object value = value(name);
-        if (value == null) {
-            return new Fields(at(name), Map.of(), unknown);
-        }
-        if (!(value instanceof Map<?, ?> map)) {
+        if (!((value == null ? Map.of() : value) instanceof Map<?, ?> map)) {
             throw fault(name, "this must be an object in braces");
         }
-        return new Fields(at(name), (Map<String, Object>) map, unknown);
+        return new Fields(at(name), map, strict, unknown);
     }
 
-    /// @param item what one is, for people
-    /// @param brief how an item is read that is no object, but a number or text; what it is written out as
-    <T> List<T> objects(
+    /// A list of objects.
+    public <T> List<T> objects(String name, int most, Function<Fields, T> read) {
+        return objects(name, most, "an object", _ -> null, read);
+    }
+
+    /// A list of objects, each of which may have a short form.
+    ///
+    /// @param item what an item is, for error messages
+    /// @param brief expands a number or string to an object; returns null if it is invalid
+    public <T> List<T> objects(
             String name, int most, String item, Function<Object, Map<String, Object>> brief, Function<Fields, T> read) {
-        List<Object> items = items(name, most);
+        List<?> items = items(name, most);
         List<T> objects = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
-            String place = "%s[%d]".formatted(name, i);
+            String place = FieldPaths.item(name, i);
             Map<String, Object> parts = new TreeMap<>();
             if (items.get(i) instanceof Map<?, ?> map) {
                 map.forEach((key, value) -> parts.put(key.toString(), value));
@@ -189,15 +217,14 @@ final class Fields {
                 }
                 parts.putAll(meant);
             }
-            Fields fields = new Fields(at(place), parts, unknown);
+            Fields fields = new Fields(at(place), parts, strict, unknown);
             objects.add(read.apply(fields));
             fields.done();
         }
         return List.copyOf(objects);
     }
 
-    @SuppressWarnings("unchecked") // of any type, as each reader checks
-    private List<Object> items(String name, int most) {
+    private List<?> items(String name, int most) {
         Object value = value(name);
         if (value == null) {
             return List.of();
@@ -208,12 +235,13 @@ final class Fields {
         if (list.size() > most) {
             throw fault(name, "there are more than %d of them".formatted(most));
         }
-        return (List<Object>) list;
+        return list;
     }
 
-    /// Whatever was not asked for is unknown. Names that begin with `x-` are whoever's wrote them.
-    void done() {
+    /// Reports the fields that were not read as unknown, except extensions, whose names start with `x-`.
+    public void done() {
         values.keySet().stream()
+                .map(String::valueOf)
                 .filter(name -> !asked.contains(name) && !name.startsWith("x-"))
                 .map(name -> at(shown(name)) + meant(name))
                 .forEach(unknown::add);
@@ -228,7 +256,8 @@ final class Fields {
                 .orElse("");
     }
 
-    static String shown(Object value) {
+    /// A value for an error message: shortened, and without control characters.
+    public static String shown(Object value) {
         String text = String.valueOf(value).replaceAll("\\p{Cntrl}", "?");
         return text.length() > 60 ? text.substring(0, 60) + "…" : text;
     }
