@@ -4,21 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.URL;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
 import java.util.stream.Stream;
 import network.mycelium.node.setting.ComponentDescriptions;
-import network.mycelium.node.setting.ManagedServices;
 import network.mycelium.node.setting.Metatype;
+import network.mycelium.node.setting.SettingDescriptions;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceReference;
@@ -28,7 +20,7 @@ import org.osgi.framework.ServiceReference;
 public final class DescribedSettings {
     private static final Logger LOG = System.getLogger(DescribedSettings.class.getName());
 
-    private final Map<String, Metatype> described = new TreeMap<>();
+    private final SettingDescriptions described = new SettingDescriptions();
 
     /// Whether a bundle uses Configuration Admin directly. Its PIDs are known only while it runs.
     private boolean anyManaged;
@@ -37,26 +29,17 @@ public final class DescribedSettings {
     public void add(Bundle bundle) {
         try {
             var headers = bundle.getHeaders("");
-            var components = new ComponentDescriptions(headers.get(ComponentDescriptions.HEADER));
             noteManaged(headers::get);
-            Set<String> directories = new TreeSet<>(components.directories());
-            directories.add(Metatype.FOLDER);
-            for (String directory : directories) {
-                var paths = bundle.getEntryPaths(directory);
-                for (String path : paths == null ? List.<String>of() : Collections.list(paths)) {
-                    URL entry = isMetatype(path) || components.includes(path) ? bundle.getEntry(path) : null;
-                    if (entry != null) {
-                        try (InputStream in = entry.openStream()) {
-                            read(in, path, bundle.toString());
-                        }
-                    }
-                }
-            }
+            described.addInstalled(
+                    bundle.toString(),
+                    headers.get(ComponentDescriptions.HEADER),
+                    bundle::getEntryPaths,
+                    bundle::getEntry);
             ServiceReference<?>[] services = bundle.getRegisteredServices();
             for (ServiceReference<?> service : services == null ? new ServiceReference<?>[0] : services) {
-                ManagedServices.pids(service::getProperty).forEach(pid -> described.putIfAbsent(pid, Metatype.OPEN));
+                described.addService(service::getProperty);
             }
-        } catch (IOException | IllegalStateException e) {
+        } catch (IllegalStateException e) {
             LOG.log(Level.WARNING, "the settings that {0} describes cannot be read: {1}", bundle, e);
         }
     }
@@ -66,16 +49,10 @@ public final class DescribedSettings {
     /// @param name of the bundle, for messages
     public void add(InputStream bundle, String name) throws IOException {
         try (var jar = new JarInputStream(bundle, false)) {
-            Attributes headers = jar.getManifest() == null
-                    ? new Attributes()
-                    : jar.getManifest().getMainAttributes();
-            var components = new ComponentDescriptions(headers.getValue(ComponentDescriptions.HEADER));
-            noteManaged(headers::getValue);
-            for (JarEntry entry; (entry = jar.getNextJarEntry()) != null; ) {
-                if (isMetatype(entry.getName()) || components.includes(entry.getName())) {
-                    read(jar, entry.getName(), name);
-                }
+            if (jar.getManifest() != null) {
+                noteManaged(jar.getManifest().getMainAttributes()::getValue);
             }
+            described.addJar(name, jar);
         }
     }
 
@@ -85,29 +62,16 @@ public final class DescribedSettings {
                 .anyMatch(imports -> imports != null && imports.contains("org.osgi.service.cm"));
     }
 
-    private static boolean isMetatype(String path) {
-        return path.startsWith(Metatype.FOLDER + "/") && path.endsWith(".xml");
-    }
-
-    private void read(InputStream in, String path, String bundle) {
-        try {
-            (isMetatype(path) ? Metatype.read(in) : ComponentDescriptions.read(in))
-                    .forEach((pid, metatype) -> described.merge(pid, metatype, Metatype::with));
-        } catch (IOException e) {
-            LOG.log(Level.WARNING, "{0} of {1} cannot be read: {2}", path, bundle, e.getMessage());
-        }
-    }
-
     /// By pid.
     Map<String, Metatype> all() {
-        return described;
+        return described.byPid();
     }
 
     /// See [network.mycelium.component.DirectedComponents#qualified].
     ///
     /// @throws IllegalArgumentException if one is unknown, ambiguous or of another type
     public Map<String, String> qualified(Map<String, String> settings) {
-        Map<String, Metatype> known = new TreeMap<>(described);
+        Map<String, Metatype> known = all();
         if (anyManaged) {
             settings.keySet().stream()
                     .filter(key -> key.contains("/"))

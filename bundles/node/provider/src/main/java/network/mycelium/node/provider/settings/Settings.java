@@ -130,7 +130,7 @@ public final class Settings {
 
     /// Which settings the installed bundles have, by pid.
     public Map<String, Metatype> described() {
-        return DescribedSettings.of(context.getBundles());
+        return InstalledSettings.of(context.getBundles());
     }
 
     /// The pids to offer: every DS component has one, but few take settings without describing them.
@@ -316,7 +316,7 @@ public final class Settings {
     }
 
     private static boolean describes(Bundle bundle, Set<String> pids) {
-        return DescribedSettings.of(bundle).keySet().stream().anyMatch(pids::contains);
+        return InstalledSettings.of(bundle).keySet().stream().anyMatch(pids::contains);
     }
 
     /// Each mistake once. While the node boots, components may come that know what nobody knew.

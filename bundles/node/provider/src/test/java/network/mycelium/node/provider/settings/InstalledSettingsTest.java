@@ -6,10 +6,10 @@ import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
 
-class DescribedSettingsTest {
+class InstalledSettingsTest {
     @Test
     void a_bundle_that_cannot_be_read_costs_no_other_its_settings() throws Exception {
-        assertThat(DescribedSettings.of(
+        assertThat(InstalledSettings.of(
                         SettingsFixture.bundle("<MetaData><OCD"), SettingsFixture.bundle(SettingsFixture.METATYPE)))
                 .containsOnlyKeys("test.known");
     }
@@ -23,6 +23,6 @@ class DescribedSettingsTest {
                     }
                     throw new IllegalStateException("The bundle is uninstalled.");
                 });
-        assertThat(DescribedSettings.of(gone)).isEmpty();
+        assertThat(InstalledSettings.of(gone)).isEmpty();
     }
 }
