@@ -147,7 +147,9 @@ class DocumentTest {
     void a_fault_is_told_with_its_place(String fields, String said) {
         String name = fields.contains("'name'") ? "" : "'name': 'web', ";
         String json = "{%s'image': 'nginx', %s}".formatted(name, fields).replace('\'', '"');
-        assertThatThrownBy(() -> Document.parse(json)).isInstanceOf(FieldException.class).hasMessageStartingWith(said);
+        assertThatThrownBy(() -> Document.parse(json))
+                .isInstanceOf(FieldException.class)
+                .hasMessageStartingWith(said);
     }
 
     @Test
