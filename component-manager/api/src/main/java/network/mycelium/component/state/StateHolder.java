@@ -14,6 +14,11 @@ public interface StateHolder {
     /// All copies on this node, also those of instances that do not run here or are no longer directed.
     List<StateCopy> copies();
 
+    /// False until [#copies] is complete for the first time. Meanwhile no other node claims unowned data.
+    default boolean isListed() {
+        return true;
+    }
+
     /// Whether an instance of the component stores state with this holder. Called for directives that do not declare
     /// it, because an older version signed them.
     boolean isStateful(Directive directive);

@@ -51,7 +51,10 @@ final class ReportPublisher {
         Set<String> taken = roles.taken(running);
         Map<String, String> untaken = roles.untaken(running, elsewhere);
         running.addAll(rollouts.report());
+        // Before the digest, which must include what these components have listed.
+        Set<String> listed = ledger.ownership().listed();
         byte[] report = new NodeState(running, maintained, taken, untaken, resources)
+                .withListed(listed)
                 .with(status == null ? Map.of() : status.report())
                 .with(machine.offer(config.instance_memory_percent(), config.instance_devices()))
                 .withLedger(ledger.digest())

@@ -34,6 +34,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryIndex;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 
 /// What a director sees of its node, of its network and of its indexes, in memory. What a test does not need
@@ -59,11 +60,17 @@ final class FakeNetwork {
     }
 
     NetworkDirector director() {
-        BundleContext context = only(BundleContext.class, Map.of("getProperty", a -> switch ((String) a[0]) {
-            case "mycelium.home" -> home.toString();
-            case "mycelium.start" -> Long.toString(++boots);
-            default -> null;
-        }));
+        BundleContext context = only(
+                BundleContext.class,
+                Map.of(
+                        "getProperty",
+                        a -> switch ((String) a[0]) {
+                            case "mycelium.home" -> home.toString();
+                            case "mycelium.start" -> Long.toString(++boots);
+                            default -> null;
+                        },
+                        "getBundles",
+                        a -> new Bundle[0]));
         DirectorConfig config = only(
                 DirectorConfig.class,
                 Map.of(

@@ -175,6 +175,45 @@ class PinnedInstancesTest {
     }
 
     @Test
+    void a_node_that_lists_its_data_slowly_keeps_its_claim() {
+        // The holder with the data still scans, or only another holder of the component is registered.
+        for (Set<String> awaited : List.of(Set.<String>of(), Set.of("containers"))) {
+            network = new StatefulNetwork(Kind.LOCAL_VOLUME, Seeds.first(), 3);
+            Node holder = network.nodes.get(2);
+            holder.kill();
+            holder.workload.inherit(Set.of("kept"), 1_000);
+            holder.workload.scanning = true;
+            holder.awaited = awaited;
+            // So that the replica is placed on a node without data.
+            holder.maintained = true;
+            network.seconds(10);
+            holder.boot();
+            network.direct(StatefulNetwork.instance("db", 1, 1, 200, Map.of(), Once.NO));
+            network.seconds(60);
+            assertThat(network.serving()).isEmpty();
+            assertThat(network.nodes).anyMatch(node -> node.workload.problem.endsWith("listed its data yet: node2"));
+
+            holder.workload.scanning = false;
+            holder.awaited = Set.of();
+            holder.maintained = false;
+            network.seconds(20);
+            assertThat(network.serving()).containsExactly(holder);
+            assertThat(holder.workload.data).containsExactly("kept");
+        }
+    }
+
+    @Test
+    void nobody_waits_for_a_listing_from_a_node_of_format_2() {
+        Node old = network.nodes.get(2);
+        old.old = true;
+        old.maintained = true;
+        network.seconds(5);
+        network.direct(StatefulNetwork.instance("db", 1, 1, 200, Map.of(), Once.NO));
+        network.seconds(15);
+        assertThat(network.serving()).hasSize(1).doesNotContain(old);
+    }
+
+    @Test
     void a_replica_that_never_started_leaves_a_node_in_maintenance() {
         network.deploy(1);
         Node home = network.node(network.directive().state().homes().getFirst().peer());

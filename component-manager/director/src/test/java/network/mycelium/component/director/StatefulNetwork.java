@@ -73,6 +73,11 @@ final class StatefulNetwork {
         boolean alive;
         /// Reachable, while its director has not started.
         boolean booting;
+        /// Its reports are those of format 2.
+        boolean old;
+        /// Components that have yet to register a second holder.
+        Set<String> awaited = Set.of();
+
         boolean maintained;
         boolean revoked;
         int side;
@@ -86,7 +91,7 @@ final class StatefulNetwork {
 
         void boot() {
             ledger = new StateLedger(peer, disk.values(), one -> disk.put(one.peer(), one));
-            ownership = new Ownership(ledger, () -> List.of(workload));
+            ownership = new Ownership(ledger, () -> List.of(workload), present -> awaited);
             local = new LocalInstances(Rollouts.ofInstances(List.of(), all -> {}), () -> Instant.EPOCH, ledger::view);
             scheduler = new Scheduler(new Rollouts(List.of(), all -> {}, 0, Optional::empty));
             detector = new FailureDetector(() -> SILENCE);
@@ -120,7 +125,14 @@ final class StatefulNetwork {
                             one.component().equals(KEY) ? workload.state() : NodeState.ACTIVE,
                             ""))
                     .toList();
-            NodeState state = NodeState.UNKNOWN.running(running).with(OFFER).withLedger(ledger.digest());
+            var component = new Running("containers", "1.0.0", NodeState.ACTIVE, "");
+            NodeState state = NodeState.UNKNOWN
+                    .running(Stream.concat(running.stream(), Stream.of(component))
+                            .toList())
+                    .with(OFFER);
+            if (!old) {
+                state = state.withLedger(ledger.digest()).withListed(ownership.listed());
+            }
             return new LiveMember(peer, member, state, Set.of(), maintained, now);
         }
 

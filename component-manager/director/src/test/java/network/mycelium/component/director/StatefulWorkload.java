@@ -48,6 +48,8 @@ final class StatefulWorkload implements StateHolder {
     /// What an empty start set aside.
     final List<Set<String>> retained = new ArrayList<>();
     boolean serving;
+    /// It reports no copy, although it may have one.
+    boolean scanning;
     /// Why it does not start.
     String problem = "";
     private long writtenMillis;
@@ -69,9 +71,14 @@ final class StatefulWorkload implements StateHolder {
     @Override
     public List<StateCopy> copies() {
         var use = kind == Kind.NETWORK_VOLUME ? StateCopy.Use.CACHE : StateCopy.Use.PRIMARY;
-        return data == null
+        return data == null || scanning
                 ? List.of()
                 : List.of(new StateCopy(KEY, "volume", "db", data.size(), 0, Instant.ofEpochMilli(writtenMillis), use));
+    }
+
+    @Override
+    public boolean isListed() {
+        return !scanning || !node.awaited.isEmpty();
     }
 
     @Override

@@ -34,6 +34,7 @@ import org.osgi.framework.Version;
 /// @param problem what of the report was not understood, or empty
 /// @param offer what it has for instances
 /// @param ledger the digest of the inventories that it has; 0 if its version has none
+/// @param listed the components that have listed all their data in its inventory; empty if its version does not say
 public record NodeState(
         List<Running> running,
         Optional<Instant> maintenance,
@@ -44,7 +45,8 @@ public record NodeState(
         int leftOut,
         String problem,
         Offer offer,
-        long ledger) {
+        long ledger,
+        Optional<Set<String>> listed) {
     public static final String ACTIVE = "ACTIVE";
     /// An instance is on its way.
     public static final String STARTING = "STARTING";
@@ -60,6 +62,7 @@ public record NodeState(
 
     static final int MAX_RUNNING = 1024;
     static final int MAX_ROLES = 64;
+    private static final int MAX_LISTED = 64;
     /// Of all that other bundles tell, so that it leaves room for what runs.
     private static final int MAX_STATUS_BYTES = 4096;
     public static final int MAX_TEXT = 300;
@@ -79,7 +82,17 @@ public record NodeState(
 
     private static NodeState unknown(String problem) {
         return new NodeState(
-                List.of(), Optional.empty(), Set.of(), Map.of(), Resources.NONE, Map.of(), 0, problem, Offer.NONE, 0);
+                List.of(),
+                Optional.empty(),
+                Set.of(),
+                Map.of(),
+                Resources.NONE,
+                Map.of(),
+                0,
+                problem,
+                Offer.NONE,
+                0,
+                Optional.empty());
     }
 
     public NodeState(
@@ -88,28 +101,47 @@ public record NodeState(
             Set<String> roles,
             Map<String, String> untaken,
             Resources resources) {
-        this(running, maintenance, roles, untaken, resources, Map.of(), 0, "", Offer.NONE, 0);
+        this(running, maintenance, roles, untaken, resources, Map.of(), 0, "", Offer.NONE, 0, Optional.empty());
     }
 
     /// The same with what other bundles tell.
     public NodeState with(Map<String, String> told) {
-        return new NodeState(running, maintenance, roles, untaken, resources, told, leftOut, problem, offer, ledger);
+        return new NodeState(
+                running, maintenance, roles, untaken, resources, told, leftOut, problem, offer, ledger, listed);
     }
 
     /// The same of a node that runs something else.
     public NodeState running(List<Running> other) {
-        return new NodeState(other, maintenance, roles, untaken, resources, status, leftOut, problem, offer, ledger);
+        return new NodeState(
+                other, maintenance, roles, untaken, resources, status, leftOut, problem, offer, ledger, listed);
     }
 
     /// The same with what it has for instances.
     public NodeState with(Offer offered) {
         return new NodeState(
-                running, maintenance, roles, untaken, resources, status, leftOut, problem, offered, ledger);
+                running, maintenance, roles, untaken, resources, status, leftOut, problem, offered, ledger, listed);
     }
 
     /// The same with the digest of its inventories.
     public NodeState withLedger(long digest) {
-        return new NodeState(running, maintenance, roles, untaken, resources, status, leftOut, problem, offer, digest);
+        return new NodeState(
+                running, maintenance, roles, untaken, resources, status, leftOut, problem, offer, digest, listed);
+    }
+
+    /// The same with the components that have listed their data.
+    public NodeState withListed(Set<String> components) {
+        return new NodeState(
+                running,
+                maintenance,
+                roles,
+                untaken,
+                resources,
+                status,
+                leftOut,
+                problem,
+                offer,
+                ledger,
+                Optional.of(components));
     }
 
     /// Whether that is said of an instance that was placed on a node, not of a roll-out.
@@ -135,6 +167,11 @@ public record NodeState(
         if (ledger != 0) {
             out.varint(11, ledger);
         }
+        listed.ifPresent(components -> {
+            var listing = new ProtoWriter();
+            components.stream().sorted().limit(MAX_LISTED).forEach(component -> listing.text(1, component));
+            out.message(12, listing);
+        });
         int statusRoom = MAX_STATUS_BYTES;
         for (var line : new TreeMap<>(status).entrySet()) {
             var entry = new ProtoWriter().text(1, line.getKey()).text(2, line.getValue());
@@ -215,6 +252,7 @@ public record NodeState(
         private String problem = "";
         private Offer offer = Offer.NONE;
         private long ledger;
+        private Optional<Set<String>> listed = Optional.empty();
 
         public NodeState parse(ProtoReader in) {
             for (int field; (field = in.next()) != 0; ) {
@@ -234,7 +272,8 @@ public record NodeState(
                     (int) within(leftOut, 1 << 20),
                     problem,
                     offer,
-                    ledger);
+                    ledger,
+                    listed);
         }
 
         private void read(int field, ProtoReader in) {
@@ -250,8 +289,19 @@ public record NodeState(
                 case 9 -> running(in.message(), true);
                 case 10 -> offer = Offer.parse(in.message());
                 case 11 -> ledger = in.varint();
+                case 12 -> listed = Optional.of(listing(in.message()));
                 default -> {}
             }
+        }
+
+        private static Set<String> listing(ProtoReader in) {
+            Set<String> components = new TreeSet<>();
+            for (int field; (field = in.next()) != 0; ) {
+                if (field == 1 && components.size() < MAX_LISTED) {
+                    components.add(in.utf8());
+                }
+            }
+            return components;
         }
 
         private static long within(long number, long most) {

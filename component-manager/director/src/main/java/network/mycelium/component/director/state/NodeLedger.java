@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
@@ -59,7 +58,8 @@ public final class NodeLedger {
         this.identity = identity;
         this.files = new InventoryFiles(Path.of(context.getProperty("mycelium.home"), "state/inventories"), envelopes);
         this.ledger = new StateLedger(host.id().toString(), files.read(), files);
-        this.ownership = new Ownership(ledger, () -> holders);
+        this.ownership = new Ownership(
+                ledger, () -> holders, present -> DeclaredHolders.awaited(List.of(context.getBundles()), present));
         this.sync = new InventorySync(host, identity, ledger, files, this::changed);
         this.protocol = host.handle(InventorySync.PROTOCOL, sync);
     }
@@ -76,12 +76,14 @@ public final class NodeLedger {
         return ledger.digest();
     }
 
-    /// The components that store data on this node. They stay loaded, so that operators can export or remove it.
+    /// The components that store data on this node, or may. They stay loaded, so that operators can export or remove
+    /// it.
     public Set<String> storing() {
-        return holders.stream()
+        Set<String> storing = new HashSet<>(ownership.unlisted());
+        holders.stream()
                 .filter(holder -> !holder.copies().isEmpty())
-                .map(StateHolder::component)
-                .collect(Collectors.toCollection(HashSet::new));
+                .forEach(holder -> storing.add(holder.component()));
+        return storing;
     }
 
     /// Called by the director before it places instances.

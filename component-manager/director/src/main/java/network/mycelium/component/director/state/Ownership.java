@@ -29,6 +29,7 @@ public final class Ownership {
     private final StateLedger ledger;
     private final OwnInventory inventory;
     private final Supplier<? extends Collection<StateHolder>> holders;
+    private final Function<Collection<StateHolder>, Set<String>> awaited;
     private final String self;
     private final InventoryReports reports = new InventoryReports();
     private Map<String, Directive> directives = Map.of();
@@ -38,7 +39,15 @@ public final class Ownership {
     /// The instances that this node had when it started.
     private Set<String> inherited;
 
-    public Ownership(StateLedger ledger, Supplier<? extends Collection<StateHolder>> holders) {
+    private Set<String> listed = Set.of();
+    private Set<String> unlisted = Set.of();
+
+    /// @param awaited gives the components that have further holders than the given ones
+    public Ownership(
+            StateLedger ledger,
+            Supplier<? extends Collection<StateHolder>> holders,
+            Function<Collection<StateHolder>, Set<String>> awaited) {
+        this.awaited = awaited;
         this.ledger = ledger;
         this.inventory = new OwnInventory(ledger);
         this.holders = holders;
@@ -58,7 +67,7 @@ public final class Ownership {
         if (inherited == null) {
             inherited = new HashSet<>(held);
         }
-        inventory.update(now, directives, holders.get());
+        list(now);
         reports.observe(now, ledger.digest());
         if (!now.settled()) {
             return;
@@ -71,6 +80,28 @@ public final class Ownership {
             }
         }
         inherited.retainAll(held);
+    }
+
+    private void list(NetworkView now) throws IOException {
+        List<StateHolder> present = List.copyOf(holders.get());
+        Set<String> incomplete = new HashSet<>(awaited.apply(present));
+        present.stream().filter(one -> !one.isListed()).forEach(one -> incomplete.add(one.component()));
+        unlisted = Set.copyOf(incomplete);
+        inventory.update(now, directives, present);
+        listed = present.stream()
+                .map(StateHolder::component)
+                .filter(component -> !incomplete.contains(component))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// The components whose data is all in this node's stored inventory.
+    public synchronized Set<String> listed() {
+        return listed;
+    }
+
+    /// The components that are still listing their data.
+    synchronized Set<String> unlisted() {
+        return unlisted;
     }
 
     private void bindExisting(Directive directive, Pin pin, boolean isHeld) throws IOException {

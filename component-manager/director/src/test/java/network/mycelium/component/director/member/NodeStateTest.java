@@ -3,6 +3,7 @@ package network.mycelium.component.director.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import network.mycelium.component.Director.Running;
 import org.junit.jupiter.api.Test;
@@ -46,5 +47,14 @@ class NodeStateTest {
         assertThat(NodeState.parse(state.running(hundred).toBytes()).running())
                 .hasSize(100)
                 .allMatch(one -> one.problem().endsWith("no such file"));
+    }
+
+    @Test
+    void an_empty_listing_differs_from_none() {
+        assertThat(NodeState.parse(NodeState.UNKNOWN.toBytes()).listed()).isEmpty();
+        for (Set<String> listed : List.of(Set.<String>of(), Set.of("containers", "other"))) {
+            byte[] report = NodeState.UNKNOWN.withListed(listed).toBytes();
+            assertThat(NodeState.parse(report).listed()).contains(listed);
+        }
     }
 }

@@ -48,6 +48,7 @@ public final class DiskInventory implements StateHolder, HealthCheck {
     private final Map<String, Set<String>> images = new ConcurrentHashMap<>();
     private volatile List<StateCopy> copies = List.of();
     private volatile Map<String, String> unreadable = Map.of();
+    private volatile boolean listed;
 
     @Activate
     public DiskInventory(@Reference NodeDisks disks, @Reference Endophytes endophytes) {
@@ -91,6 +92,9 @@ public final class DiskInventory implements StateHolder, HealthCheck {
         }
         copies = scanned.values().stream().flatMap(List::stream).toList();
         unreadable = problems;
+        if (problems.isEmpty()) {
+            listed = true;
+        }
     }
 
     private List<StateCopy> copies(String machine) throws IOException {
@@ -133,6 +137,11 @@ public final class DiskInventory implements StateHolder, HealthCheck {
     @Override
     public List<StateCopy> copies() {
         return copies;
+    }
+
+    @Override
+    public boolean isListed() {
+        return listed;
     }
 
     @Override

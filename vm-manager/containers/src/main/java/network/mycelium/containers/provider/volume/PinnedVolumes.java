@@ -161,6 +161,11 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         return listing.copies;
     }
 
+    @Override
+    public boolean isListed() {
+        return listing.changes >= 0;
+    }
+
     private List<StateCopy> list() throws IOException {
         List<VolumeInfo> all = volumes.store().describe();
         Map<String, Directive> directives = new HashMap<>();
