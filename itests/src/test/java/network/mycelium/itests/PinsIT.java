@@ -48,8 +48,10 @@ class PinsIT {
             founder.send("network", "revoke", name).ok();
             awaitState(founder, kept, "limited", 2);
             assertThat(founder.send("ipfs", "why", kept).ok().out())
-                    .contains("2 of 3 replicas", "pinned by " + name)
+                    .contains("2 of 3 replicas", "pinned by the heirs of " + name)
                     .doesNotContain("fetching");
+            assertThat(founder.send("ipfs", "replicas", "--of", name).ok().out())
+                    .contains(kept, dropped);
 
             // The release of this one shows that the time has passed after which unpinned replicas go.
             assertThat(all.getLast()

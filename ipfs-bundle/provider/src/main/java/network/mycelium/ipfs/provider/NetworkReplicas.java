@@ -226,16 +226,34 @@ public final class NetworkReplicas implements Replicas, ContentCopies, DrainPart
                 .toList();
     }
 
-    private static Pinned pinned(PinStatus pin, Function<PeerId, String> name) {
+    private Pinned pinned(PinStatus pin, Function<PeerId, String> name) {
         return new Pinned(
                 pin.root(),
                 pin.storage().text(),
                 pin.bytes(),
-                pin.owners().stream().map(name).distinct().toList(),
+                pin.owners().stream()
+                        .map(owner -> owner(owner, pin, name))
+                        .distinct()
+                        .toList(),
                 pin.holders().stream().map(name).toList(),
                 pin.wanted(),
                 pin.state(),
                 pin.reason());
+    }
+
+    private String owner(PeerId owner, PinStatus pin, Function<PeerId, String> name) {
+        return owner(
+                name.apply(owner),
+                identity.member(owner).filter(Member::revoked).isPresent(),
+                pin.holders());
+    }
+
+    /// The nodes that store the content of a revoked member inherit its pin.
+    static String owner(String name, boolean revoked, List<PeerId> holders) {
+        if (!revoked) {
+            return name;
+        }
+        return holders.isEmpty() ? name + " (revoked)" : "the heirs of " + name;
     }
 
     @Override

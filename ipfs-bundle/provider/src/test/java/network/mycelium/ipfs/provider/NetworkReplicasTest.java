@@ -95,6 +95,14 @@ class NetworkReplicasTest {
     }
 
     @Test
+    void a_revoked_member_is_not_shown_as_an_owner() {
+        List<PeerId> holders = List.of(PeerId.parse("12D3KooWAYjxA62dWgahX1Sef6ruxhtoU2J1B7isUVrS6HNGJxKS"));
+        assertThat(NetworkReplicas.owner("birch", false, holders)).isEqualTo("birch");
+        assertThat(NetworkReplicas.owner("birch", true, holders)).isEqualTo("the heirs of birch");
+        assertThat(NetworkReplicas.owner("birch", true, List.of())).isEqualTo("birch (revoked)");
+    }
+
+    @Test
     void why_tells_what_the_network_decided() throws Exception {
         Cid root = Cid.parse("bafkreifzjut3te7nhyekklss27nh3k72ysco7y32koao5eei66wof36n5e");
         AutoCloseable nothing = () -> {};

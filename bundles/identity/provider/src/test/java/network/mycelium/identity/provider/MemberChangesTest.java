@@ -49,7 +49,8 @@ class MemberChangesTest extends TestNodes {
                 .hasMessageContaining("printable");
         assertThatThrownBy(() -> birch.identity.relabel(peer, Map.of("a", "b"))).hasMessageContaining("operator");
         founder.identity.revoke(peer);
-        assertThatThrownBy(() -> founder.identity.rename(peer, "oak")).hasMessageContaining("has no certificate");
+        assertThatThrownBy(() -> founder.identity.rename(peer, "oak")).hasMessageContaining("revoked");
+        assertThatThrownBy(() -> founder.identity.revoke(peer)).hasMessageContaining("birch is already revoked");
     }
 
     @Test

@@ -3,6 +3,8 @@ package network.mycelium.component.director.member;
 import java.util.List;
 import java.util.Locale;
 import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.InstanceStates.Located;
+import network.mycelium.component.state.InstanceStates.Role;
 import network.mycelium.identity.MemberHoldings;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.service.component.annotations.Activate;
@@ -21,15 +23,32 @@ public final class StateHoldings implements MemberHoldings {
 
     @Override
     public List<String> heldBy(PeerId member) {
-        return states.copies().stream()
+        List<Located> all = states.copies();
+        return all.stream()
                 .filter(one -> one.peer().equals(member.toString()))
-                .map(one -> "%s %s of %s (%s, %d MiB)"
+                .map(one -> "%s %s of %s (%s, %d MiB)%s"
                         .formatted(
                                 one.copy().kind(),
                                 one.copy().name(),
                                 one.copy().key(),
                                 one.role().name().toLowerCase(Locale.ROOT),
-                                Math.ceilDiv(one.copy().bytes(), 1 << 20)))
+                                Math.ceilDiv(one.copy().bytes(), 1 << 20),
+                                loss(one, all)))
                 .toList();
+    }
+
+    /// What the network loses with a copy; empty if nothing.
+    private static String loss(Located held, List<Located> all) {
+        boolean hasStandby = all.stream()
+                .anyMatch(one -> one.role() == Role.STANDBY
+                        && one.copy().key().equals(held.copy().key()));
+        return switch (held.role()) {
+            case CURRENT ->
+                hasStandby
+                        ? ""
+                        : ": the only current copy, so its replica waits until you choose another copy or an empty one";
+            case CACHE -> ": writes since its last save are lost, and its saves stay pinned (`ipfs replicas --of`)";
+            case STANDBY, STALE, RETAINED -> "";
+        };
     }
 }

@@ -19,7 +19,7 @@ enum MemberHealth {
 
     UNREACHABLE(
             "does not respond to the leader",
-            "start or reconnect it; if it is lost for good, add another node or run `spore remove-member`"),
+            "start or reconnect it; if it is lost for good, run `network revoke` and add another node"),
 
     STALLED("responds, but its log does not advance", "check its disk and its log file, or restart it");
 

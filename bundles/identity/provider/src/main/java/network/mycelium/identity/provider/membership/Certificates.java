@@ -52,7 +52,13 @@ public final class Certificates {
     MemberState known(PeerId peer) throws IdentityException {
         return state(peer)
                 .orElseThrow(() -> new IdentityException(
-                        Kind.NOT_FOUND, peer + " has no certificate; `network members` shows who has."));
+                        Kind.NOT_FOUND,
+                        documents
+                                .view(view -> view.member(peer))
+                                .filter(network.mycelium.identity.Member::revoked)
+                                .map(member -> "Member %s is already revoked; `network readmit` gives it a new key."
+                                        .formatted(member.name()))
+                                .orElse(peer + " has no certificate; `network members` lists the members.")));
     }
 
     /// @throws IdentityException DENIED if nobody with this key and name can be admitted
