@@ -34,6 +34,7 @@ import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.ObservedState;
 import network.mycelium.component.director.publish.DirectivePublisher;
 import network.mycelium.component.director.report.DirectionNews;
+import network.mycelium.component.director.report.ReconcileProgress;
 import network.mycelium.component.director.rollout.RolloutStateFile;
 import network.mycelium.component.director.rollout.Rollouts;
 import network.mycelium.component.director.state.NodeLedger;
@@ -62,9 +63,9 @@ import org.osgi.service.metatype.annotations.Designate;
 /// Looks at the directives and at who is there whenever one of them changes, and once a second, and does this
 /// node's part. What it last decided needs nobody else: without any network the same components come up
 /// again.
-@Component(configurationPid = DirectorConfig.PID)
+@Component(service = Director.class, configurationPid = DirectorConfig.PID)
 @Designate(ocd = DirectorConfig.class)
-public final class NetworkDirector implements Director {
+public final class NetworkDirector implements Director, ReconcileProgress {
     private static final Logger LOG = System.getLogger(NetworkDirector.class.getName());
     private static final Duration PERIOD = Duration.ofSeconds(1);
     /// A directive makes every member report at nearly the same time. One pass serves many of these reports.
@@ -99,6 +100,7 @@ public final class NetworkDirector implements Director {
     private final long startedNanos = System.nanoTime();
     private final List<AutoCloseable> listening = new ArrayList<>();
     private final DirectionNews news = new DirectionNews();
+    private volatile long passedNanos = startedNanos;
     private volatile DirectorConfig config;
     private volatile Scheduler.Outcome outcome = Scheduler.Outcome.NONE;
     private volatile List<LiveMember> living = List.of();
@@ -178,6 +180,7 @@ public final class NetworkDirector implements Director {
     private void reconcile() {
         try {
             look();
+            passedNanos = System.nanoTime();
         } catch (OutOfMemoryError e) {
             // First, because logging needs memory too. The version that fills the heap must be rolled back.
             heap.exhausted();
@@ -220,6 +223,11 @@ public final class NetworkDirector implements Director {
         unfenced.keySet().removeIf(component -> !holders(component).isEmpty());
         var running = OwnReport.of(reconciler.running(), directedComponents.problems(), unfenced);
         reports.publish(running, own, outcome.elsewhere(), maintained, status, config);
+    }
+
+    @Override
+    public Duration sinceLastPass() {
+        return Duration.ofNanos(System.nanoTime() - passedNanos);
     }
 
     private LocalRoles localRoles() {
@@ -322,7 +330,12 @@ public final class NetworkDirector implements Director {
         List<Ignored> all = desired.ignored();
         all.addAll(outcome.ignored());
         living.forEach(one -> one.ignored().ifPresent(all::add));
-        return List.copyOf(all.subList(0, Math.min(all.size(), DesiredState.MAX_IGNORED)));
+        if (all.size() >= DesiredState.MAX_IGNORED) {
+            all.subList(DesiredState.MAX_IGNORED - 1, all.size()).clear();
+            all.add(new Ignored(
+                    "directive", "(more)", List.of(), "this list is cut; fix these entries to see the rest"));
+        }
+        return List.copyOf(all);
     }
 
     @Override

@@ -18,7 +18,17 @@ import java.util.stream.IntStream;
 public record Table(List<String> columns, List<List<Object>> rows, boolean single) {
     private static final int MAX_CELL = 100;
     /// Columns that hold a reason. As the last of a table they are not cut, because a reason ends with its cause.
-    private static final Set<String> REASONS = Set.of("problem", "problems", "difference", "detail", "reason", "why");
+    private static final Set<String> REASONS = Set.of(
+            "problem",
+            "problems",
+            "difference",
+            "detail",
+            "reason",
+            "why",
+            "what",
+            "outcome",
+            "not followed",
+            "not understood");
 
     public static Table of(String... columns) {
         return new Table(List.of(columns), new ArrayList<>(), false);

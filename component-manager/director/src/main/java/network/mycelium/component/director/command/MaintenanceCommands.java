@@ -150,7 +150,8 @@ public final class MaintenanceCommands implements CommandGroup {
         return new Shown(text, Map.of("maintenance", Optional.empty(), "drained", false, "remaining", List.of()));
     }
 
-    private static Shown status(Instant end, String more, List<Remaining> left) {
+    static Shown status(Instant until, String more, List<Remaining> left) {
+        Instant end = until.truncatedTo(SECONDS);
         String drain = left.isEmpty()
                 ? "The node is drained."
                 : (left.stream().allMatch(Remaining::blocked) ? "These cannot move:" : "The drain is under way:")

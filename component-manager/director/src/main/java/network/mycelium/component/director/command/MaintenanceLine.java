@@ -1,6 +1,7 @@
 package network.mycelium.component.director.command;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import network.mycelium.component.Director;
 import network.mycelium.libp2p.Host;
@@ -28,7 +29,7 @@ public final class MaintenanceLine implements StatusLine {
 
     @Override
     public Object value() {
-        return until(director, host);
+        return until(director, host).map(end -> end.truncatedTo(ChronoUnit.SECONDS));
     }
 
     static Optional<Instant> until(Director director, Host self) {

@@ -1,12 +1,15 @@
 package network.mycelium.component.director.command;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.report.ReconcileProgress;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.health.HealthCheck;
@@ -19,6 +22,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component
 public final class NetworkCheck implements HealthCheck {
     private static final Set<String> UNDONE = Set.of("MISSING", "REJECTED", "HALTED");
+    /// A pass may wait for a component to start, or for its download.
+    private static final Duration STALLED = Duration.ofMinutes(2);
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -42,6 +47,9 @@ public final class NetworkCheck implements HealthCheck {
             return new Finding("in no network", List.of());
         }
         List<Problem> problems = new ArrayList<>();
+        if (there instanceof ReconcileProgress loop) {
+            stalled(loop.sinceLastPass()).ifPresent(problems::add);
+        }
         List<NodeReport> nodes = there.nodes();
         List<NodeReport> silent = nodes.stream()
                 .filter(node -> !node.alive() && node.maintenance().isEmpty())
@@ -77,6 +85,14 @@ public final class NetworkCheck implements HealthCheck {
                                         "%s %s is not followed: %s".formatted(one.kind(), one.key(), one.why()),
                                         "give it again, corrected, or take it back (`network undirect`); `network directives` tells who signed it")));
         return new Finding("%d of %d members heard".formatted(heard, nodes.size()), problems);
+    }
+
+    static Optional<Problem> stalled(Duration sinceLastPass) {
+        return sinceLastPass.compareTo(STALLED) < 0
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        "this node has not applied the directives for %d s".formatted(sinceLastPass.toSeconds()),
+                        "see `node log` for a slow download, or for the error that stops the director"));
     }
 
     /// Fewer stateless replicas than asked for are no fault as long as some run.

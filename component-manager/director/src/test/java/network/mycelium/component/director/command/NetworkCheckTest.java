@@ -2,6 +2,7 @@ package network.mycelium.component.director.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -69,5 +70,12 @@ class NetworkCheckTest {
         NodeReport idle = new NodeReport(
                 ME.toString(), "me", true, Optional.empty(), Set.of(), Map.of("keeper", "no disk"), List.of(), 0);
         assertThat(one(network(List.of(idle))).problem()).isEqualTo("the role keeper is not taken: no disk");
+    }
+
+    @Test
+    void a_director_that_completes_no_pass_is_a_problem() {
+        assertThat(NetworkCheck.stalled(Duration.ofSeconds(119))).isEmpty();
+        assertThat(NetworkCheck.stalled(Duration.ofSeconds(120)).map(Problem::problem))
+                .contains("this node has not applied the directives for 120 s");
     }
 }

@@ -83,12 +83,12 @@ public final class BackupCommands implements CommandGroup {
                                 .argument("FILE", PATH, "The file to write, with one JSON object per line")
                                 .option(
                                         "--clients N",
-                                        integer(0).orElse(5),
-                                        "Number of concurrent clients, capped at " + MOST_CLIENTS)
+                                        integer(1, MOST_CLIENTS).orElse(5),
+                                        "Number of concurrent clients, at most " + MOST_CLIENTS)
                                 .option(
                                         "--keys N",
-                                        integer(0).orElse(3),
-                                        "Number of keys under history/, capped at " + MOST_CLIENTS)
+                                        integer(1, MOST_CLIENTS).orElse(3),
+                                        "Number of keys under history/, at most " + MOST_CLIENTS)
                                 .option(
                                         "--duration|--seconds DURATION",
                                         duration(SECONDS).orElse("10s"),
@@ -154,20 +154,15 @@ public final class BackupCommands implements CommandGroup {
 
     private static Object history(Coordination keys, Path file, Arguments a)
             throws CoordinationException, InterruptedException, IOException {
-        int clients = Math.clamp(a.number("--clients"), 1, MOST_CLIENTS);
+        int clients = a.number("--clients");
         try (BufferedWriter lines = Files.newBufferedWriter(file)) {
-            History.run(
-                    keys.within(REQUEST_TIMEOUT),
-                    clients,
-                    Math.clamp(a.number("--keys"), 1, MOST_CLIENTS),
-                    a.duration("--duration"),
-                    line -> {
-                        try {
-                            lines.write(line + "\n");
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
+            History.run(keys.within(REQUEST_TIMEOUT), clients, a.number("--keys"), a.duration("--duration"), line -> {
+                try {
+                    lines.write(line + "\n");
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
         return "Wrote the history of %d clients to %s.".formatted(clients, file);
     }

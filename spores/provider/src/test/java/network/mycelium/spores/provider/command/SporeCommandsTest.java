@@ -206,6 +206,10 @@ class SporeCommandsTest {
     @Test
     void a_history_has_a_line_for_each_call_and_each_answer() throws Exception {
         Path file = folder.resolve("history");
+        for (String option : List.of("--clients", "--keys")) {
+            assertThat(run("spore", "history", file.toString(), option, "101").err())
+                    .contains(option, "100");
+        }
         assertThat(run("spore", "history", file.toString(), "--seconds", "1").out())
                 .contains("5 clients");
         List<String> lines = Files.readAllLines(file);
