@@ -58,6 +58,8 @@ public record ComponentStatus(
         /// It failed too often and is stopped until somebody loads it with force.
         QUARANTINED,
         /// An operator has stopped one of its bundles. It stays so until that is started, or the node restarts.
-        STOPPED
+        STOPPED,
+        /// Its bundles are being downloaded, as after the node was restored from a backup.
+        STARTING
     }
 }

@@ -234,7 +234,7 @@ final class Reconciler {
     private void checkHealth(Assignment wanted) {
         loaded(wanted.component()).stream()
                 .filter(c -> isAllowed(wanted, c) && c.state() != ComponentStatus.State.ACTIVE)
-                .filter(c -> c.state() != ComponentStatus.State.STOPPED)
+                .filter(c -> c.state() != ComponentStatus.State.STOPPED && c.state() != ComponentStatus.State.STARTING)
                 .forEach(c -> listener.failed(wanted, shortened(c.state() + ": " + c.problem())));
     }
 
@@ -271,6 +271,11 @@ final class Reconciler {
     List<Running> running() {
         List<Running> all = new ArrayList<>();
         for (ComponentStatus c : manager.components()) {
+            if (c.state() == ComponentStatus.State.STARTING) {
+                // Earlier versions accept STARTING only for instances.
+                all.add(new Running(c.name(), "", NodeState.MISSING, c.problem()));
+                continue;
+            }
             // Reports have no state STOPPED; the problem says who stopped it.
             String state = c.state() == ComponentStatus.State.STOPPED
                     ? NodeState.FAILED

@@ -21,10 +21,17 @@ import network.mycelium.repository.RepositoryException;
 final class BundleFetcher {
     private final BundleStore store;
     private final Supplier<Duration> limit;
+    private final Duration quiet;
     /// Digests that changes wait for: one that came must not go again before the last has come. Guarded by itself.
     private final List<String> awaited = new ArrayList<>();
 
     BundleFetcher(BundleStore store, Supplier<Duration> limit) {
+        this(store, limit, Duration.ofSeconds(1));
+    }
+
+    /// @param quiet how long a transfer runs before its progress is reported
+    BundleFetcher(BundleStore store, Supplier<Duration> limit, Duration quiet) {
+        this.quiet = quiet;
         this.store = store;
         this.limit = limit;
     }
@@ -106,7 +113,7 @@ final class BundleFetcher {
     }
 
     /// Reports each tenth of a long transfer, and ends one that takes too long.
-    private static final class Meter implements LongConsumer {
+    private final class Meter implements LongConsumer {
         private static final long LONG = 1 << 20;
         private final BundleRef ref;
         private final Progress progress;
@@ -137,7 +144,7 @@ final class BundleFetcher {
                                         ref.size(),
                                         ManagerConfig.PID));
             }
-            if (ref.size() >= LONG && received >= next) {
+            if (ref.size() >= LONG && received >= next && System.nanoTime() - begun >= quiet.toNanos()) {
                 progress.report("  %d of %d bytes, %d %%".formatted(received, ref.size(), received * 100 / ref.size()));
                 next = received + ref.size() / 10;
             }

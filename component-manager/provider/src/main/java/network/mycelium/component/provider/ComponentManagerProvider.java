@@ -6,24 +6,19 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import network.mycelium.component.Change;
-import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.ComponentListener;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
-import network.mycelium.component.ComponentStatus.State;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Lease;
 import network.mycelium.component.LoadPolicy;
@@ -31,14 +26,12 @@ import network.mycelium.component.Plan;
 import network.mycelium.component.provider.event.Events;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
-import network.mycelium.component.provider.framework.Verdict;
-import network.mycelium.component.provider.plan.Draft;
+import network.mycelium.component.provider.framework.StartFailures;
 import network.mycelium.component.provider.plan.Planner;
 import network.mycelium.component.provider.state.Journal;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.component.provider.state.NodeSet.ComponentSpec;
-import network.mycelium.component.provider.state.NodeSet.Rejected;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
@@ -57,8 +50,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// The manager: makes leases, plans and changes of it what [Changes] does one at a time, and has [Supervisor] look
-/// after what runs.
+/// The component manager's service. It connects the parts, restores the components at boot, and delegates each call.
 @Component(
         service = {},
         immediate = true,
@@ -71,12 +63,9 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class ComponentManagerProvider implements ComponentManager, DirectedComponents {
     private static final Logger LOG = System.getLogger(ComponentManagerProvider.class.getName());
 
-    /// How often something else may change while a lease is prepared, before it waits with all else stopped.
-    private static final int FREE_TRIES = 3;
-
     private final BundleContext context;
     private final BundleStore store;
-    private final Preparation preparation;
+    private final StartFailures startFailures;
     private final Events events = new Events();
     private final Runtimes runtimes = new Runtimes(System::currentTimeMillis);
     private final Changes changes;
@@ -85,14 +74,13 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     private final BundledComponents bundled;
     private final Supervisor supervisor;
     private final BundleListener stopped = this::bundleChanged;
-    /// Waits for leases in place of those who may not.
-    private final ExecutorService asked = Executors.newVirtualThreadPerTaskExecutor();
+    private final Leases leases;
+    private final Plans plans;
+    private final ComponentStatuses statuses;
     private volatile ManagerConfig config;
-    /// The last plan made, so that running it does not work it out again. An unload is: leases may have come
-    /// since.
-    private volatile Draft lastDraft;
 
     private ServiceRegistration<?> registration;
+    private ServiceRegistration<?> failuresRegistration;
 
     @Activate
     public ComponentManagerProvider(
@@ -110,7 +98,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 millis(ManagerConfig::start_timeout_millis),
                 millis(ManagerConfig::stop_timeout_millis),
                 millis(ManagerConfig::stop_patience_millis));
-        this.preparation = new Preparation(fetcher, installed);
+        this.startFailures = installed.failures();
         var readiness = new Readiness(context, installed);
         Path state = Path.of(context.getProperty("mycelium.home"), "state");
         var journal = Journal.open(state.resolve("components.journal"));
@@ -134,6 +122,10 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         store.retain("components", List.copyOf(changes.set().bundles().keySet()));
         restore(runner);
         this.supervisor = new Supervisor(care, () -> this.config, System::currentTimeMillis, Supervisor::heapHolds);
+        var preparation = new Preparation(fetcher, installed);
+        this.leases = new Leases(changes, preparation, supervisor::wake);
+        this.plans = new Plans(changes, preparation);
+        this.statuses = new ComponentStatuses(changes, care);
     }
 
     private Supplier<Duration> millis(ToLongFunction<ManagerConfig> setting) {
@@ -148,10 +140,11 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         // for that constructor, which waits for it.
         registration = context.registerService(
                 new String[] {ComponentManager.class.getName(), DirectedComponents.class.getName()}, this, null);
+        failuresRegistration = context.registerService(StartFailures.class, startFailures, null);
         supervisor.start();
     }
 
-    /// Settings change while all goes on: who holds a lease keeps it.
+    /// Applies new settings without a restart, so leases stay.
     @Modified
     void modified(ManagerConfig changed) {
         config = changed;
@@ -183,9 +176,10 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
 
     @Deactivate
     void deactivate() {
+        failuresRegistration.unregister();
         registration.unregister();
         context.removeBundleListener(stopped);
-        asked.shutdownNow();
+        leases.close();
         bundled.deactivate();
         supervisor.close();
         care.close();
@@ -219,148 +213,27 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
 
     @Override
     public Lease acquire(String spec, String holder) throws ComponentException {
-        var change = new Change(Change.Kind.LOAD, spec, "", false);
-        Draft draft = null;
-        for (int tries = 0; ; tries++) {
-            changes.lock().lock();
-            try {
-                if (draft == null || draft.plan().generation() != changes.set().generation()) {
-                    draft = changes.draft(change);
-                }
-                if (tries == FREE_TRIES || preparation.isDone(draft)) {
-                    return lease(draft, holder);
-                }
-            } finally {
-                changes.lock().unlock();
-            }
-            preparation.await(draft, Progress.NONE).close();
-        }
+        return leases.acquire(spec, holder);
     }
 
     @Override
     public CompletableFuture<Lease> acquireLater(String spec, String holder) {
-        var later = new CompletableFuture<Lease>();
-        asked.execute(() -> {
-            try {
-                Lease lease = later.isDone() ? null : acquire(spec, holder);
-                if (lease != null && !later.complete(lease)) {
-                    lease.close();
-                }
-            } catch (ComponentException | RuntimeException e) {
-                later.completeExceptionally(e);
-            }
-        });
-        return later;
-    }
-
-    private Lease lease(Draft draft, String holder) throws ComponentException {
-        String key = draft.subject().orElseThrow().key();
-        if (!draft.plan().changesNoBundle() || !changes.set().components().containsKey(key)) {
-            changes.carryOut(draft, holder, Progress.NONE);
-        }
-        ComponentRecord component = changes.set().components().get(key);
-        var lease = new HeldLease(runtimes.of(key), component, holder);
-        runtimes.of(key).add(lease);
-        events.tell(Type.HELD, component.name(), component.version(), holder, "");
-        return lease;
+        return leases.acquireLater(spec, holder);
     }
 
     @Override
     public Plan plan(Change change) throws ComponentException {
-        changes.lock().lock();
-        try {
-            Draft draft = changes.draft(change);
-            lastDraft = draft;
-            return draft.plan();
-        } finally {
-            changes.lock().unlock();
-        }
+        return plans.plan(change);
     }
 
     @Override
     public void run(Plan plan, Progress progress) throws ComponentException {
-        Draft draft;
-        changes.lock().lock();
-        try {
-            if (plan.generation() != changes.set().generation()) {
-                throw new ComponentException(
-                        Kind.STALE,
-                        "Something else changed since this was planned (%d is now %d). Plan again."
-                                .formatted(plan.generation(), changes.set().generation()));
-            }
-            draft = draft(plan);
-            if (preparation.isDone(draft)) {
-                changes.carryOut(draft, plan.change().holder(), progress);
-                return;
-            }
-        } finally {
-            changes.lock().unlock();
-        }
-        // Others may go on meanwhile.
-        try (var held = preparation.await(draft, progress)) {
-            changes.lock().lock();
-            try {
-                changes.carryOut(draft(plan), plan.change().holder(), progress);
-            } finally {
-                changes.lock().unlock();
-            }
-        }
-    }
-
-    /// The plan as it is to be carried out now. Under the lock.
-    private Draft draft(Plan plan) throws ComponentException {
-        Draft shown = lastDraft;
-        boolean current = shown != null
-                && shown.plan() == plan
-                && plan.generation() == changes.set().generation()
-                && plan.change().kind() != Change.Kind.UNLOAD;
-        Draft draft = current ? shown : changes.draft(plan.change());
-        if (!draft.plan().install().equals(plan.install())
-                || !draft.plan().stop().equals(plan.stop())
-                || !draft.plan().restart().equals(plan.restart())) {
-            throw new ComponentException(
-                    Kind.STALE, "The indexes, or what runs, changed since this was planned. Plan again.");
-        }
-        return draft;
+        plans.run(plan, progress);
     }
 
     @Override
     public List<ComponentStatus> components() {
-        NodeSet current = changes.set();
-        return current.components().values().stream()
-                .map(c -> status(c, current))
-                .toList();
-    }
-
-    private ComponentStatus status(ComponentRecord c, NodeSet current) {
-        ComponentRuntime runtime = runtimes.of(c.key());
-        List<String> holders = new ArrayList<>(c.wishes());
-        holders.addAll(runtime.holders());
-        Verdict verdict = care.verdict(c);
-        String problem = c.quarantined()
-                ? Optional.ofNullable(current.rejected().get(c.root()))
-                        .map(Rejected::problem)
-                        .orElse("")
-                : verdict.problem();
-        return new ComponentStatus(
-                c.name(),
-                c.version(),
-                c.quarantined() ? State.QUARANTINED : verdict.state(),
-                problem,
-                holders,
-                current.components().values().stream()
-                        .filter(o -> !o.key().equals(c.key()) && o.bundles().contains(c.root()))
-                        .map(ComponentRecord::key)
-                        .toList(),
-                c.bundles().stream().map(current::id).toList(),
-                c.previousVersion(),
-                c.pinned(),
-                runtime.restarts(),
-                holders.isEmpty() ? runtime.idleSince() : 0,
-                current.rejected().values().stream()
-                        .filter(r -> r.component().equals(c.name()))
-                        .map(r -> new ComponentStatus.Rejected(r.version(), r.sha256(), r.problem(), r.atMillis()))
-                        .toList());
+        return statuses.components();
     }
 
     @Override
@@ -427,45 +300,5 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     public void allow(String component) {
         directed.allow(component);
         supervisor.check();
-    }
-
-    private final class HeldLease implements Lease {
-        private final ComponentRuntime runtime;
-        private final String component;
-        private final String version;
-        private final String holder;
-        private boolean closed;
-
-        HeldLease(ComponentRuntime runtime, ComponentRecord component, String holder) {
-            this.runtime = runtime;
-            this.component = component.name();
-            this.version = component.version();
-            this.holder = holder;
-        }
-
-        @Override
-        public String component() {
-            return component;
-        }
-
-        @Override
-        public String version() {
-            return version;
-        }
-
-        @Override
-        public String holder() {
-            return holder;
-        }
-
-        @Override
-        public synchronized void close() {
-            if (!closed) {
-                closed = true;
-                runtime.remove(this);
-                events.tell(Type.RELEASED, component, version, holder, "");
-                supervisor.wake();
-            }
-        }
     }
 }

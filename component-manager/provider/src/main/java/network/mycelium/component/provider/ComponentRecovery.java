@@ -35,6 +35,7 @@ final class ComponentRecovery implements Supervisor.Ward {
     private final InstalledBundles installed;
     private final Readiness readiness;
     private final LongSupplier clock;
+    private final BundleDownloads downloads;
     /// Guarded by this.
     private Thread fetching;
 
@@ -56,6 +57,7 @@ final class ComponentRecovery implements Supervisor.Ward {
         this.installed = installed;
         this.readiness = readiness;
         this.clock = clock;
+        this.downloads = new BundleDownloads(clock);
         context.addBundleListener(readiness.listener());
     }
 
@@ -94,7 +96,9 @@ final class ComponentRecovery implements Supervisor.Ward {
         for (String digest : component.bundles()) {
             Bundle bundle = all.get(digest);
             if (bundle == null) {
-                return new Verdict(Verdict.Kind.FAILED, changes.set().id(digest) + " is not installed");
+                NodeSet set = changes.set();
+                BundleRef ref = set.bundles().get(digest);
+                return downloads.verdict(digest, set.id(digest), ref == null || !fetcher.isMissing(List.of(ref)));
             }
             bundles.add(bundle);
         }
@@ -128,10 +132,12 @@ final class ComponentRecovery implements Supervisor.Ward {
         Set<String> there = installed.all().keySet();
         for (String digest : set.running()) {
             BundleRef ref = set.bundles().get(digest);
-            if (ref != null && !there.contains(digest)) {
+            if (ref != null && !there.contains(digest) && fetcher.isMissing(List.of(ref))) {
+                downloads.begin(digest);
                 try {
                     fetcher.fetchMissing(List.of(ref), Progress.NONE);
                 } catch (ComponentException e) {
+                    downloads.failed(digest, e.getMessage());
                     LOG.log(Level.WARNING, "not fetched: {0}", e.getMessage());
                 }
             }
@@ -140,7 +146,11 @@ final class ComponentRecovery implements Supervisor.Ward {
 
     @Override
     public String restart(ComponentRecord component, Duration timeout) {
+        List<BundleRef> cached = changes.set().bundles().values().stream()
+                .filter(ref -> !fetcher.isMissing(List.of(ref)))
+                .toList();
         List<String> problems = new ArrayList<>(runner.restore(changes.set(), timeout));
+        cached.forEach(ref -> downloads.end(ref.sha256()));
         if (!isComplete(component)) {
             return String.join("; ", problems);
         }

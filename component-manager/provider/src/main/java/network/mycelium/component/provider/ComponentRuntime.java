@@ -14,6 +14,8 @@ final class ComponentRuntime {
     private long nextRestart;
     private int restarts;
     private String problem = "";
+    /// 0 while no service is missing.
+    private long unsatisfiedSince;
 
     /// @param clock milliseconds since the epoch
     ComponentRuntime(LongSupplier clock) {
@@ -53,6 +55,7 @@ final class ComponentRuntime {
         restarts = 0;
         problem = "";
         nextRestart = 0;
+        unsatisfiedSince = 0;
         healthySince = clock.getAsLong();
     }
 
@@ -68,6 +71,16 @@ final class ComponentRuntime {
         problem = text;
     }
 
+    /// Notes that a service is missing.
+    ///
+    /// @return since when one has been
+    synchronized long unsatisfied(long now) {
+        if (unsatisfiedSince == 0) {
+            unsatisfiedSince = now;
+        }
+        return unsatisfiedSince;
+    }
+
     synchronized void restarted() {
         restarts++;
         healthySince = clock.getAsLong();
@@ -76,6 +89,7 @@ final class ComponentRuntime {
     /// Forgets old restarts once it has been well for long enough.
     synchronized void healthy(long now, long stableMillis) {
         problem = "";
+        unsatisfiedSince = 0;
         if (restarts > 0 && now - healthySince > stableMillis) {
             restarts = 0;
         }

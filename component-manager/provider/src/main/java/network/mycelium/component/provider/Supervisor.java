@@ -27,6 +27,9 @@ final class Supervisor implements AutoCloseable {
     /// Who it was, in the history.
     static final String CAUSE = "supervisor";
 
+    /// New settings reactivate DS components, and their users lack a service meanwhile.
+    static final long REACTIVATION_MILLIS = 3000;
+
     private static final long TICK_MILLIS = 1000;
     private static final Duration MAX_RESTART_DELAY = Duration.ofMinutes(1);
 
@@ -169,12 +172,18 @@ final class Supervisor implements AutoCloseable {
         }
         Verdict verdict = ward.verdict(component);
         if (verdict.isReady() || verdict.kind() == Verdict.Kind.STOPPED) {
+            if (verdict.isReady() && !runtime.problem().isEmpty()) {
+                tell(Type.RESTARTED, component, "runs again after: " + runtime.problem());
+            }
             runtime.nextRestart(0);
             runtime.healthy(now, config.get().stable_millis());
             return;
         }
         String problem = verdict.problem();
-        if (runtime.problem().isEmpty()) {
+        if (verdict.kind() == Verdict.Kind.UNSATISFIED && now - runtime.unsatisfied(now) < REACTIVATION_MILLIS) {
+            nextHealthCheck = Math.min(nextHealthCheck, now + TICK_MILLIS);
+        } else if (verdict.kind() != Verdict.Kind.DOWNLOADING
+                && runtime.problem().isEmpty()) {
             tell(Type.FAILED, component, problem);
             runtime.problem(problem);
         }
@@ -204,7 +213,10 @@ final class Supervisor implements AutoCloseable {
         runtime.restarted();
         runtime.nextRestart(0);
         String left = ward.restart(component, Duration.ofMillis(config.get().ready_timeout_millis()));
-        runtime.problem(left);
+        // The problem stands for the FAILED event, which a download does not have.
+        if (left.isEmpty() || !runtime.problem().isEmpty()) {
+            runtime.problem(left);
+        }
         if (left.isEmpty()) {
             tell(Type.RESTARTED, component, "restart " + runtime.restarts() + " after: " + problem);
         } else {

@@ -70,7 +70,11 @@ class BundleFetcherTest {
     @Test
     void a_long_transfer_tells_how_far_it_is() throws Exception {
         List<String> told = new ArrayList<>();
-        fetcher.fetchMissing(List.of(ref("a", 4 << 20)), told::add);
+        new BundleFetcher(store, () -> Duration.ofHours(2), Duration.ofHours(1))
+                .fetchMissing(List.of(ref("quick", 4 << 20)), told::add);
+        assertThat(told).noneMatch(text -> text.contains("%"));
+        new BundleFetcher(store, () -> Duration.ofHours(2), Duration.ZERO)
+                .fetchMissing(List.of(ref("a", 4 << 20)), told::add);
         assertThat(told).anyMatch(text -> text.contains("50 %")).anyMatch(text -> text.contains("100 %"));
     }
 }

@@ -31,7 +31,8 @@ class ComponentMetricsTest {
                         new Sample("", Map.of("state", "active"), 2),
                         new Sample("", Map.of("state", "failed"), 1),
                         new Sample("", Map.of("state", "quarantined"), 0),
-                        new Sample("", Map.of("state", "stopped"), 0));
+                        new Sample("", Map.of("state", "stopped"), 0),
+                        new Sample("", Map.of("state", "starting"), 0));
         assertThat(metrics.getLast().samples()).contains(new Sample("", Map.of("component", "b"), 3));
     }
 }

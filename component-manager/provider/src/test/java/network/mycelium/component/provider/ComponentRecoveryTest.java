@@ -1,6 +1,7 @@
 package network.mycelium.component.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
@@ -114,6 +115,52 @@ class ComponentRecoveryTest {
         bench.store.failure = null;
         bench.load("b");
         assertThat(bench.active()).containsExactly("b 1.0.0");
+    }
+
+    @Test
+    void a_component_is_starting_while_its_bundles_are_downloaded_and_failed_if_that_keeps_failing() throws Exception {
+        bench.installed.all().get(digest()).uninstall();
+        bench.store.cached.remove(digest());
+        assertThat(status()).isEqualTo("STARTING: a 1.0.0 is being downloaded");
+
+        bench.store.failure = RepositoryException.Kind.UNAVAILABLE;
+        bench.care.fetchAll();
+        assertThat(status()).startsWith("STARTING: a 1.0.0 is being downloaded; the last attempt failed: ");
+        bench.now += BundleDownloads.GRACE.toMillis();
+        bench.care.fetchAll();
+        assertThat(status()).startsWith("FAILED: a 1.0.0 cannot be downloaded: ");
+
+        bench.store.failure = null;
+        bench.care.fetchAll();
+        assertThat(status()).isEqualTo("STARTING: a 1.0.0 was downloaded and is about to be installed");
+        bench.care.restart(bench.component("a@1.0.0"), SOON);
+        assertThat(status()).isEqualTo("ACTIVE: ");
+    }
+
+    private String status() {
+        var verdict = bench.care.verdict(bench.component("a@1.0.0"));
+        return verdict.state() + ": " + verdict.problem();
+    }
+
+    @Test
+    void the_stack_trace_of_an_activator_outlasts_its_bundle() throws Exception {
+        bench.publish(TestBundle.component("c", "1.0.0").activator(Activators.Fails.class));
+        String failure = catchThrowable(() -> bench.load("c")).getMessage();
+
+        assertThat(bench.installed.failures().traces(List.of(), failure))
+                .singleElement()
+                .asString()
+                .startsWith("c 1.0.0 did not start:\njava.lang.IllegalStateException: no disk\n")
+                .contains(Activators.Fails.class.getName() + ".start(");
+        assertThat(bench.installed.failures().traces(List.of("a 1.0.0"), "")).isEmpty();
+    }
+
+    @Test
+    void a_long_reason_for_a_quarantine_keeps_its_cause() throws Exception {
+        bench.care.giveUp(bench.component("a@1.0.0"), "wrapped ".repeat(500) + "no disk");
+        assertThat(bench.onDisk().rejected().values())
+                .singleElement()
+                .satisfies(one -> assertThat(one.problem()).contains("…").endsWith("no disk"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Hashtable;
@@ -222,6 +223,20 @@ class DsReadinessTest {
         assertThat(bench.readiness.status(bundles)).isEqualTo(new Verdict(Kind.READY, ""));
         assertThat(awaited(started(own("2.0.0", ds("member", IMMEDIATE, presence)))))
                 .contains("network.mycelium.identity.Presence", "`network join`");
+    }
+
+    @Test
+    void a_missing_network_is_named_first_and_the_components_that_wait_are_counted() throws Exception {
+        String presence = "<reference name='presence' interface='network.mycelium.identity.Presence'/>";
+        List<Bundle> bundles = started(own("1.0.0", ds("first", IMMEDIATE, NEEDS), ds("member", IMMEDIATE, presence)));
+
+        assertThat(bench.readiness.await(bundles, SOON))
+                .isEqualTo("this node is in no network; run `network init` or `network join` first"
+                        + " (2 DS components wait for services such as network.mycelium.identity.Presence)");
+        Files.createFile(Files.createDirectories(temp.resolve("state/network")).resolve("genesis"));
+        assertThat(bench.readiness.problem(bundles))
+                .contains("a 1.0.0: DS component first waits")
+                .doesNotContain("is in no network");
     }
 
     @Test

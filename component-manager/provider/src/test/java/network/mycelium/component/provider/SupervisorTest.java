@@ -330,4 +330,43 @@ class SupervisorTest {
             supervisor.close();
         }
     }
+
+    private List<String> events() {
+        // Delivers the events that are still queued.
+        ward.events.tell(ComponentEvent.Type.HELD, "end", "", "", "");
+        await().until(() -> ward.told.stream().anyMatch(e -> e.component().equals("end")));
+        return ward.told.stream()
+                .filter(e -> !e.component().equals("end"))
+                .map(e -> e.type() + " " + e.detail())
+                .toList();
+    }
+
+    @Test
+    void a_reactivation_is_no_failure_and_a_longer_outage_ends_with_an_event() throws Exception {
+        make(record("a", "operator"));
+        ward.kind = Verdict.Kind.UNSATISFIED;
+        for (long outage : List.of(Supervisor.REACTIVATION_MILLIS - 1, Supervisor.REACTIVATION_MILLIS)) {
+            ward.problems.put("a@1.0.0", "waits for " + outage);
+            lookAfter(61_000);
+            lookAfter(outage);
+            ward.problems.clear();
+            lookAfter(61_000);
+        }
+        assertThat(events()).containsExactly("FAILED waits for 3000", "RESTARTED runs again after: waits for 3000");
+    }
+
+    @Test
+    void a_download_is_reported_as_a_failure_only_when_it_has_failed() throws Exception {
+        make(record("a", "operator"));
+        ward.complete = false;
+        for (var kind : List.of(Verdict.Kind.DOWNLOADING, Verdict.Kind.FAILED)) {
+            ward.kind = kind;
+            ward.problems.put("a@1.0.0", "lib is " + kind);
+            for (int i = 0; i < 5; i++) {
+                lookAfter(61_000);
+            }
+            assertThat(ward.done).contains("fetch");
+        }
+        assertThat(events()).containsExactly("FAILED lib is FAILED");
+    }
 }

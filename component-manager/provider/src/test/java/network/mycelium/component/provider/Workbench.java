@@ -64,6 +64,7 @@ final class Workbench implements AutoCloseable {
     Duration stopTimeout = Duration.ofSeconds(30);
     /// For what still stops.
     Duration patience = Duration.ofSeconds(30);
+    long now = 1000;
     Duration ready = Duration.ofMillis(200);
 
     Workbench(Path home) throws Exception {
@@ -95,7 +96,7 @@ final class Workbench implements AutoCloseable {
         this.planner = new Planner(index, store, installed);
         this.runner = new ChangeRunner(context, store, fetcher, installed, readiness, journal, events, () -> ready);
         this.changes = new Changes(planner, runner, journal, runtimes, events);
-        this.care = new ComponentRecovery(context, changes, runner, fetcher, installed, readiness, () -> 1000);
+        this.care = new ComponentRecovery(context, changes, runner, fetcher, installed, readiness, () -> now);
         events.add(told::add);
         // What an earlier workbench has published in the same home.
         if (Files.exists(repository)) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.component.Change;
+import network.mycelium.component.ComponentEvent;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentHistory;
 import network.mycelium.component.ComponentManager;
@@ -56,7 +57,7 @@ public final class ComponentCommands implements CommandGroup {
     private final ComponentPage page;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile ComponentHistory history;
+    volatile ComponentHistory history;
 
     @Activate
     public ComponentCommands(
@@ -323,10 +324,14 @@ public final class ComponentCommands implements CommandGroup {
             throw new IllegalStateException("The database is not available. See `node log` instead.");
         }
         Table table = Table.of("time", "event", "component", "version", "cause", "detail");
-        available
-                .recent(arguments.word(0, ""), arguments.number("--limit"))
+        int limit = arguments.number("--limit");
+        List<ComponentEvent> events = available.recent(arguments.word(0, ""), Math.max(limit, limit + 1));
+        events.stream()
+                .limit(limit)
                 .forEach(e -> table.row(e.time(), e.type(), e.component(), e.version(), e.cause(), e.detail()));
-        return table;
+        return events.size() > limit
+                ? new Shown(table.text() + "\nOlder events are not shown; raise --limit.", table)
+                : table;
     }
 
     private Object pin(String name, boolean pinned) throws ComponentException {

@@ -46,6 +46,11 @@ public final class ComponentsCheck implements HealthCheck {
                     "`node config PID KEY=VALUE` sets it here, `network direct %s --set PID/KEY=VALUE` everywhere"
                             .formatted(c.name()));
         }
+        if (c.state() == ComponentStatus.State.STARTING) {
+            return new Problem(
+                    "%s %s is STARTING: %s".formatted(c.name(), c.version(), c.problem()),
+                    "wait for the download; `repo list` and `p2p peers` show its sources");
+        }
         return new Problem(
                 "%s %s is %s: %s".formatted(c.name(), c.version(), c.state(), c.problem()),
                 "`component diag %1$s` shows why; fix that, load another version, or `component unload %1$s`"

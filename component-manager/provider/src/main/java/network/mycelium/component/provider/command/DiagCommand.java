@@ -1,5 +1,6 @@
 package network.mycelium.component.provider.command;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import network.mycelium.component.ComponentHistory;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.provider.framework.BundleDiagnosis;
+import network.mycelium.component.provider.framework.StartFailures;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -41,6 +43,9 @@ public final class DiagCommand implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile ComponentHistory history;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile StartFailures startFailures;
 
     @Activate
     public DiagCommand(BundleContext context, @Reference ComponentManager manager, @Reference RepositoryIndex index) {
@@ -75,7 +80,10 @@ public final class DiagCommand implements CommandGroup {
                 ? diagnosis.find(name)
                 : diagnosis.withIds(
                         loaded.stream().flatMap(c -> c.bundles().stream()).toList());
-        Optional<String> lastFailure = lastFailure(name.replaceFirst("@.*", ""));
+        Optional<ComponentEvent> failed = lastFailure(name.replaceFirst("@.*", ""));
+        Optional<String> lastFailure = history == null
+                ? Optional.of("unknown, because the database is not available; see `node log`")
+                : failed.map(e -> "%s, version %s: %s".formatted(e.time(), e.version(), e.detail()));
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", name);
         if (!loaded.isEmpty()) {
@@ -91,9 +99,20 @@ public final class DiagCommand implements CommandGroup {
             values.put("problem", bundles.isEmpty() ? obstacle(ComponentName.at(arguments, 0), lastFailure) : "");
         }
         values.put("bundles", bundles.stream().map(BundleDiagnosis::state).toList());
-        values.put("findings", diagnosis.findings(bundles));
+        values.put(
+                "findings", findings(bundles, failed.map(ComponentEvent::detail).orElse("")));
         values.put("last failure", lastFailure.orElse(""));
         return Table.single(values);
+    }
+
+    private List<String> findings(List<Bundle> bundles, String lastFailure) {
+        StartFailures failures = startFailures;
+        List<String> ids = bundles.stream()
+                .map(bundle -> bundle.getSymbolicName() + " " + bundle.getVersion())
+                .toList();
+        List<String> findings = new ArrayList<>(failures == null ? List.of() : failures.traces(ids, lastFailure));
+        findings.addAll(diagnosis.findings(bundles));
+        return findings;
     }
 
     /// Why a load could not even be planned, or empty.
@@ -119,16 +138,13 @@ public final class DiagCommand implements CommandGroup {
                         || index.componentOf(ref).filter(name::equals).isPresent());
     }
 
-    private Optional<String> lastFailure(String component) {
+    private Optional<ComponentEvent> lastFailure(String component) {
         ComponentHistory available = history;
-        if (available == null) {
-            return Optional.of("unknown, because the database is not available; see `node log`");
-        }
         // An empty name would stand for all components.
-        List<ComponentEvent> events = component.isEmpty() ? List.of() : available.recent(component, HISTORY_DEPTH);
+        List<ComponentEvent> events =
+                available == null || component.isEmpty() ? List.of() : available.recent(component, HISTORY_DEPTH);
         return events.stream()
                 .filter(e -> e.type() == Type.CHANGE_FAILED || e.type() == Type.FAILED || e.type() == Type.QUARANTINED)
-                .findFirst()
-                .map(e -> "%s, version %s: %s".formatted(e.time(), e.version(), e.detail()));
+                .findFirst();
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.component.ComponentEvent;
 import network.mycelium.component.ComponentHistory;
 import network.mycelium.component.ComponentListener;
+import network.mycelium.component.provider.state.Reasons;
 import network.mycelium.storage.Database;
 import network.mycelium.storage.Database.Migration;
 import org.osgi.service.component.ComponentServiceObjects;
@@ -157,7 +158,7 @@ public final class DatabaseHistory implements ComponentHistory, ComponentListene
                         "cause",
                         cut(event.cause(), 1024),
                         "detail",
-                        cut(event.detail(), 8192)));
+                        Reasons.shortened(event.detail(), 8192)));
     }
 
     @Override

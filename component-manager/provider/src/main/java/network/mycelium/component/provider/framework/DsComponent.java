@@ -138,6 +138,14 @@ record DsComponent(
     }
 
     boolean lacksNetwork() {
-        return missing().stream().anyMatch(one -> one.service().startsWith("network.mycelium.identity."));
+        return missingOfNetwork().isPresent();
+    }
+
+    /// A service that it lacks and that only a member of a network has.
+    Optional<String> missingOfNetwork() {
+        return missing().stream()
+                .map(MissingService::service)
+                .filter(service -> service.startsWith("network.mycelium.identity."))
+                .findFirst();
     }
 }

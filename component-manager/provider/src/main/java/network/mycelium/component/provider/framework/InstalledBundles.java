@@ -53,6 +53,7 @@ public final class InstalledBundles {
     private final SlowStops slow;
     private final WiringHook hook;
     private final StartThread starter = new StartThread();
+    private final StartFailures failures = new StartFailures();
     private final HaltedComponents halted = new HaltedComponents();
 
     /// @param patience how long a bundle that runs once waits for the one before it, if that still stops
@@ -71,6 +72,10 @@ public final class InstalledBundles {
 
     public WiringHook hook() {
         return hook;
+    }
+
+    public StartFailures failures() {
+        return failures;
     }
 
     /// What [#start] refuses to start.
@@ -226,12 +231,14 @@ public final class InstalledBundles {
             // It may have been halted while it started.
             checkHalted(bundle);
             startFailures.remove(bundle);
+            failures.clear(bundle);
         } catch (BundleException e) {
             Throwable root = e;
             while (root.getCause() != null && root.getCause().getMessage() != null) {
                 root = root.getCause();
             }
             startFailures.put(bundle, root.getMessage());
+            failures.record(bundle, e);
             throw e;
         }
     }

@@ -1,11 +1,14 @@
 package network.mycelium.component.provider.framework;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -97,7 +100,9 @@ public final class Readiness {
                 }
                 long now = nanos.getAsLong();
                 long left = deadline - now;
-                if (left <= 0 || failing >= FAILURE_GRACE.toNanos()) {
+                if (left <= 0
+                        || failing >= FAILURE_GRACE.toNanos()
+                        || noNetwork(rules).isPresent()) {
                     return problem;
                 }
                 if (nodeStops()) {
@@ -233,6 +238,11 @@ public final class Readiness {
             }
         }
         List<DsComponent> causes = rules.causes();
+        Optional<String> noNetwork = noNetwork(rules);
+        if (noNetwork.isPresent()) {
+            problems.addFirst(new Verdict(Kind.UNSATISFIED, noNetwork.get()));
+            causes = failed(rules);
+        }
         causes.stream().limit(MAX_NAMED).forEach(one -> problems.add(new Verdict(kind(one), problem(one))));
         if (problems.isEmpty()) {
             Set<String> pids = rules.awaitedConfigurations();
@@ -245,6 +255,19 @@ public final class Readiness {
                         .orElseThrow(),
                 problems.stream().map(Verdict::problem).collect(Collectors.joining("; "))
                         + (causes.size() > MAX_NAMED ? "; and %d more".formatted(causes.size() - MAX_NAMED) : ""));
+    }
+
+    /// One sentence for all DS components that wait because the node is in no network.
+    private Optional<String> noNetwork(DsRules rules) {
+        List<DsComponent> waiting = rules.blocking().stream()
+                .filter(one -> one.state() == State.UNSATISFIED_REFERENCE)
+                .toList();
+        return waiting.stream()
+                .flatMap(one -> one.missingOfNetwork().stream())
+                .findFirst()
+                .filter(any -> Files.notExists(Path.of(context.getProperty("mycelium.home"), "state/network/genesis")))
+                .map(service -> "this node is in no network; run `network init` or `network join` first"
+                        + " (%d DS components wait for services such as %s)".formatted(waiting.size(), service));
     }
 
     private static Kind kind(DsComponent component) {

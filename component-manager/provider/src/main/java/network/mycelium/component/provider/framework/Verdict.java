@@ -9,6 +9,8 @@ public record Verdict(Kind kind, String problem) {
     /// Of several problems, the one that is declared last here decides.
     public enum Kind {
         READY,
+        /// A bundle is being downloaded, or is about to be installed after that.
+        DOWNLOADING,
         /// A service is missing. A restart does not bring it, and SCR goes on when it comes.
         UNSATISFIED,
         /// A DS component with settings failed to activate. The settings may be at fault, and not the version.
@@ -21,6 +23,7 @@ public record Verdict(Kind kind, String problem) {
     public State state() {
         return switch (kind) {
             case READY -> State.ACTIVE;
+            case DOWNLOADING -> State.STARTING;
             case STOPPED -> State.STOPPED;
             case UNSATISFIED, MISCONFIGURED, FAILED -> State.FAILED;
         };

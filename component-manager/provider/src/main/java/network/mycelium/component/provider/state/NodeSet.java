@@ -184,7 +184,7 @@ public record NodeSet(
     /// The same set, with the component's root among those that are not loaded again.
     public NodeSet rejecting(ComponentRecord component, String problem, long atMillis) {
         Map<String, Rejected> all = new HashMap<>(rejected);
-        String shortened = problem.length() <= MAX_PROBLEM ? problem : problem.substring(0, MAX_PROBLEM);
+        String shortened = Reasons.shortened(problem, MAX_PROBLEM);
         all.put(
                 component.root(),
                 new Rejected(component.name(), component.version(), component.root(), shortened, atMillis));

@@ -7,11 +7,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.component.Change;
+import network.mycelium.component.ComponentEvent;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.ComponentManager;
@@ -68,6 +71,25 @@ class ComponentCommandsTest {
         others = 3;
         assertThat(load()).isEqualTo("weather 1.0.0 is loaded.");
         assertThat(plans).hasValue(4);
+    }
+
+    @Test
+    void a_cut_history_says_so() throws Exception {
+        var event = new ComponentEvent(Instant.EPOCH, ComponentEvent.Type.LOADED, "weather", "1.0.0", "operator", "");
+        commands.history = (component, limit) -> Collections.nCopies(Math.min(limit, 3), event);
+
+        assertThat(history("2")).hasLineCount(4).endsWith("raise --limit.");
+        assertThat(history("3")).hasLineCount(4).doesNotContain("--limit");
+    }
+
+    private String history(String limit) throws Exception {
+        var arguments = Arguments.parse(
+                new Object[] {"--limit", limit}, 0, 1, Set.of(), Set.of("--limit"), InputStream.nullInputStream());
+        return commands.run(
+                        "history",
+                        arguments,
+                        new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8))
+                .toString();
     }
 
     @Test

@@ -1,0 +1,46 @@
+package network.mycelium.component.provider.framework;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleException;
+
+/// The stack traces of the latest activators that failed, also of bundles that were removed since. Thread-safe.
+public final class StartFailures {
+    private static final int MAX_BUNDLES = 32;
+
+    /// By `NAME VERSION`. Text, because an exception would keep the bundle's classes in memory.
+    private final SequencedMap<String, String> traces = new LinkedHashMap<>();
+
+    StartFailures() {}
+
+    synchronized void record(Bundle bundle, BundleException failure) {
+        if (failure.getCause() == null) {
+            return;
+        }
+        var trace = new StringWriter();
+        failure.getCause().printStackTrace(new PrintWriter(trace));
+        traces.putLast(Readiness.id(bundle), trace.toString().strip().replace("\t", "    "));
+        if (traces.size() > MAX_BUNDLES) {
+            traces.pollFirstEntry();
+        }
+    }
+
+    synchronized void clear(Bundle bundle) {
+        traces.remove(Readiness.id(bundle));
+    }
+
+    /// The traces of these bundles, and of the bundle that a failure's message begins with.
+    ///
+    /// @param ids each `NAME VERSION`
+    public synchronized List<String> traces(Collection<String> ids, String failure) {
+        return traces.entrySet().stream()
+                .filter(one -> ids.contains(one.getKey()) || failure.startsWith(one.getKey() + " "))
+                .map(one -> "%s did not start:\n%s".formatted(one.getKey(), one.getValue()))
+                .toList();
+    }
+}
