@@ -21,7 +21,7 @@ import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.store.DocumentStore;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.SigningInput;

@@ -16,7 +16,7 @@ import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.member.Rotation;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;

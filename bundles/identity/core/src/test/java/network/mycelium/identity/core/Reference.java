@@ -23,7 +23,7 @@ import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Rotation;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.SigningInput;

@@ -13,7 +13,7 @@ import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.charters.NetworkCharters;

@@ -16,7 +16,7 @@ import network.mycelium.identity.Charters;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.charters.NetworkCharters;

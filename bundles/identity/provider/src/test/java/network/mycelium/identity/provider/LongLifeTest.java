@@ -14,7 +14,7 @@ import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.MemberStatus.State;
 import network.mycelium.identity.NetworkIdentity.Invitation;
 import network.mycelium.identity.Presence;
-import network.mycelium.identity.core.store.Limits;
+import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.provider.health.MembershipMetrics;
 import network.mycelium.identity.provider.health.MembershipProblems;
 import network.mycelium.libp2p.PeerId;

@@ -18,7 +18,7 @@ import network.mycelium.identity.SeedSpores.SeedSpore;
 import network.mycelium.identity.SeedSpores.Whereabouts;
 import network.mycelium.identity.core.seed.SeedDocument;
 import network.mycelium.identity.core.seed.SeedText;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.seed.NetworkSeeds;
 import network.mycelium.identity.provider.seed.SeedRejoin;

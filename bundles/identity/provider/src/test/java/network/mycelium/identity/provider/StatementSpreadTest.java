@@ -15,7 +15,7 @@ import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.SigningInput;
 import network.mycelium.identity.provider.keys.NodeSigner;

@@ -30,9 +30,7 @@ public record Statement(
         byte[] body,
         Optional<Member> member,
         Optional<Renewal> renewal) {
-    public static final int MAX_BODY = 64 << 10;
-    /// Of the kinds `member` and `renewal`.
-    public static final int MAX_MEMBER_BODY = 2 << 10;
+    public static final int MAX_BODY = Fields.MAX_BODY;
     /// In bytes of UTF-8.
     public static final int MAX_KIND = 64;
     /// In bytes of UTF-8.
@@ -64,7 +62,7 @@ public record Statement(
         Fields.require(sequence >= 1 && sequence <= Fields.MAX_UINT32, "a sequence is 1 to 4294967295");
         boolean member = register.kind().equals(Member.KIND);
         boolean renewal = register.kind().equals(Renewal.KIND);
-        int limit = member || renewal ? MAX_MEMBER_BODY : MAX_BODY;
+        int limit = member || renewal ? Member.MAX_BODY : MAX_BODY;
         Fields.require(body.length <= limit, "a body has at most %d bytes".formatted(limit));
         return new Statement(
                 network,

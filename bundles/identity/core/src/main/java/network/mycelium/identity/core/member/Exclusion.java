@@ -1,6 +1,5 @@
 package network.mycelium.identity.core.member;
 
-import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.libp2p.core.wire.ProtoReader;
@@ -23,7 +22,7 @@ public record Exclusion(String reason, byte[] evidence, boolean lifted) {
 
     /// @throws MalformedDocument if it is none
     public static Exclusion parse(byte[] body) {
-        return Fields.canonical(KIND, body, Statement.MAX_BODY, Exclusion::read, Exclusion::write);
+        return Fields.canonical(KIND, body, Fields.MAX_BODY, Exclusion::read, Exclusion::write);
     }
 
     /// Whether a statement with this body cuts the member off. One that nobody can read does not.

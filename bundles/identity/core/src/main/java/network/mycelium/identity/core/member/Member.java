@@ -3,7 +3,6 @@ package network.mycelium.identity.core.member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.MalformedDocument;
@@ -25,6 +24,8 @@ public record Member(
         List<String> roles,
         List<Label> labels) {
     public static final String KIND = "member";
+    /// The largest body of a certificate or a renewal, in bytes.
+    public static final int MAX_BODY = 2 << 10;
 
     public Member {
         roles = List.copyOf(roles);
@@ -39,7 +40,7 @@ public record Member(
     /// @param id the register's key
     /// @throws MalformedDocument if it is none; in the first generation the first key is that of the id
     public static Member parse(String id, byte[] body) {
-        Member member = Fields.canonical("member", body, Statement.MAX_MEMBER_BODY, Member::read, Member::write);
+        Member member = Fields.canonical("member", body, MAX_BODY, Member::read, Member::write);
         Fields.require(
                 member.generation != 1
                         || member.firstKey.map(key -> key.peer().equals(id)).orElse(true),

@@ -1,6 +1,5 @@
 package network.mycelium.identity.core.member;
 
-import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.libp2p.core.wire.ProtoReader;
@@ -15,7 +14,7 @@ public record Renewal(int generation, long expires) {
 
     /// @throws MalformedDocument if it is none
     public static Renewal parse(byte[] body) {
-        return Fields.canonical("renewal", body, Statement.MAX_MEMBER_BODY, Renewal::read, Renewal::write);
+        return Fields.canonical("renewal", body, Member.MAX_BODY, Renewal::read, Renewal::write);
     }
 
     public byte[] toBytes() {

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.MalformedDocument;

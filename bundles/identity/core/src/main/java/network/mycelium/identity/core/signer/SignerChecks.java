@@ -15,12 +15,12 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
-import network.mycelium.identity.core.store.Alarm;
+import network.mycelium.identity.core.state.Alarm;
+import network.mycelium.identity.core.state.Held;
+import network.mycelium.identity.core.state.Holding;
+import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.DocumentStore;
-import network.mycelium.identity.core.store.Held;
-import network.mycelium.identity.core.store.Holding;
-import network.mycelium.identity.core.store.Limits;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

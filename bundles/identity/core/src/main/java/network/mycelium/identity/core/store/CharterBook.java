@@ -15,6 +15,9 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
+import network.mycelium.identity.core.state.Alarm;
+import network.mycelium.identity.core.state.Limits;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

@@ -16,6 +16,7 @@ import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
+import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

@@ -12,9 +12,12 @@ import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Rotation;
+import network.mycelium.identity.core.state.Alarm;
+import network.mycelium.identity.core.state.Limits;
+import network.mycelium.identity.core.verify.Sender;
+import network.mycelium.identity.core.verify.Verifier;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.core.wire.SigningInput;
 
 /// Judges what is offered, and adds what is worth it. What costs least is looked at first: signatures come last.

@@ -6,6 +6,12 @@ import java.util.Optional;
 import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
+import network.mycelium.identity.core.state.Alarm;
+import network.mycelium.identity.core.state.Held;
+import network.mycelium.identity.core.state.Holding;
+import network.mycelium.identity.core.state.Limits;
+import network.mycelium.identity.core.state.MemberState;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

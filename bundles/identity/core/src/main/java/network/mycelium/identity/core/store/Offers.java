@@ -12,6 +12,7 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.state.MemberState;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

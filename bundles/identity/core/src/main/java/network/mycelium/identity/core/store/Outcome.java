@@ -1,5 +1,6 @@
 package network.mycelium.identity.core.store;
 
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 
 /// What became of an item that was offered to the store.

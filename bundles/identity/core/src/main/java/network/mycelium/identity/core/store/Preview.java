@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.identity.core.document.Charter;
+import network.mycelium.identity.core.state.Held;
 
 /// What would hold if a proposed charter held, against what holds.
 ///

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import network.mycelium.identity.core.document.Register;
+import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.wire.Key;
 
 /// The statements that have not enough signatures. Each counting signer has places of his own, so that nobody can take

@@ -19,6 +19,9 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Renewal;
+import network.mycelium.identity.core.state.Alarm;
+import network.mycelium.identity.core.state.Limits;
+import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

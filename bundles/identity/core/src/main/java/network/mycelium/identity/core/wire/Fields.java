@@ -14,6 +14,9 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// valid
 /// UTF-8.
 public final class Fields {
+    /// The largest body of a statement, in bytes.
+    public static final int MAX_BODY = 64 << 10;
+
     /// The largest `uint32`.
     public static final long MAX_UINT32 = 0xffff_ffffL;
 

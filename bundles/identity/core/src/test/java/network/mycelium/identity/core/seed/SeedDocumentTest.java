@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.mycelium.identity.core.seed.SeedDocument.Whereabouts;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.MalformedDocument;

@@ -22,7 +22,7 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
-import network.mycelium.identity.core.store.Held;
+import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.store.Preview;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;

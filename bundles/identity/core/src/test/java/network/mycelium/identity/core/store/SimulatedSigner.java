@@ -16,6 +16,8 @@ import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.signer.SignerChecks;
 import network.mycelium.identity.core.signer.SignerMemory;
+import network.mycelium.identity.core.state.Holding;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 

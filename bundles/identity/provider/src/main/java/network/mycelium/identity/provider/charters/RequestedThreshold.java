@@ -5,7 +5,7 @@ import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.signer.NextCharter;
-import network.mycelium.identity.core.store.Holding;
+import network.mycelium.identity.core.state.Holding;
 
 /// The number of operators who should sign directives and orders, as `network init --threshold` gave it. A charter
 /// cannot ask for more operators than it has, so a statement keeps the number, and each new operator raises the rules

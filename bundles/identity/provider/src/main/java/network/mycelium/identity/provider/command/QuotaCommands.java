@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.identity.core.store.Usage;
+import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.statements.StatementCompaction.Result;

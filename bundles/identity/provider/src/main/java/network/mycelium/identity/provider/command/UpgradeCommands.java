@@ -12,7 +12,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.core.document.Operator;
-import network.mycelium.identity.core.store.Holding;
+import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.provider.upgrade.Format1Genesis;
 import network.mycelium.identity.provider.upgrade.PendingUpgrade;
 import network.mycelium.identity.provider.view.MemberView;

@@ -16,7 +16,7 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;

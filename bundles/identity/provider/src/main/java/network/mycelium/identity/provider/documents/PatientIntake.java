@@ -8,7 +8,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 
 /// Takes documents of one sender into a store that nobody else uses yet, as fast as their signatures may be checked:
 /// 200 a second.

@@ -2,7 +2,7 @@ package network.mycelium.identity.provider.exchange;
 
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.identity.core.store.Limits;
+import network.mycelium.identity.core.state.Limits;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 

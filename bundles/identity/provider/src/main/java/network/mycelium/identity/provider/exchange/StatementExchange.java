@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.identity.core.document.Item;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.libp2p.Connection;

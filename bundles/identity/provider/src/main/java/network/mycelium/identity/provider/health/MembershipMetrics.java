@@ -10,7 +10,7 @@ import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.MemberStatus.State;
 import network.mycelium.identity.Statement;
-import network.mycelium.identity.core.store.Usage;
+import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.Metric.Sample;

@@ -2,7 +2,7 @@ package network.mycelium.identity.provider.health;
 
 import java.util.List;
 import network.mycelium.identity.IdentityException;
-import network.mycelium.identity.core.store.Usage;
+import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.provider.statements.StatementCompaction;
 
 /// What this bundle's own checks, metrics and commands ask of the membership. A service while the node belongs to a

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.exchange.CharterExchange;

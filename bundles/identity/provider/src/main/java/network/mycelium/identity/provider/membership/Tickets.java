@@ -15,7 +15,7 @@ import java.util.Map;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;

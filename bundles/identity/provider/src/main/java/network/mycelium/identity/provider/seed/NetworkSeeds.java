@@ -22,7 +22,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.seed.SeedDocument;
 import network.mycelium.identity.core.seed.SeedPlaces;
 import network.mycelium.identity.core.seed.SeedText;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.seed.SeedLocation.Found;
 import network.mycelium.libp2p.Envelopes;

@@ -11,7 +11,7 @@ import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.store.Held;
+import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.view.MemberView;

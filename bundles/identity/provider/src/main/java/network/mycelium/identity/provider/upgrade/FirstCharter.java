@@ -27,7 +27,7 @@ import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
-import network.mycelium.identity.core.store.Sender;
+import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.SigningInput;
 import network.mycelium.identity.provider.charters.RequestedThreshold;
@@ -169,7 +169,7 @@ final class FirstCharter {
                         roles,
                         labels)
                 .toBytes();
-        while (body.get().length > Statement.MAX_MEMBER_BODY) {
+        while (body.get().length > Member.MAX_BODY) {
             String what = labels.isEmpty()
                     ? "role " + roles.removeLast()
                     : "label " + labels.removeLast().name();

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.member.Exclusion;
-import network.mycelium.identity.core.store.Held;
-import network.mycelium.identity.core.store.Holding;
-import network.mycelium.identity.core.store.MemberState;
+import network.mycelium.identity.core.state.Held;
+import network.mycelium.identity.core.state.Holding;
+import network.mycelium.identity.core.state.MemberState;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.PeerId;
 

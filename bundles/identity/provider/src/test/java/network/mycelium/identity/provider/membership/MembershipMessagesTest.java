@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import network.mycelium.identity.core.store.Pin;
+import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.libp2p.Envelopes;

@@ -16,7 +16,7 @@ import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.member.Label;
 import network.mycelium.identity.core.member.Member;
-import network.mycelium.identity.core.store.Holding;
+import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.libp2p.Envelopes;

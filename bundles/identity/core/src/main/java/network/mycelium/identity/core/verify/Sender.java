@@ -1,4 +1,4 @@
-package network.mycelium.identity.core.store;
+package network.mycelium.identity.core.verify;
 
 /// Who offers something: signature checks are counted by it.
 ///

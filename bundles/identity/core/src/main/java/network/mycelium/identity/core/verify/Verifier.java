@@ -1,4 +1,4 @@
-package network.mycelium.identity.core.store;
+package network.mycelium.identity.core.verify;
 
 import java.util.Map;
 import java.util.Set;
@@ -11,22 +11,22 @@ import network.mycelium.identity.core.wire.SignatureCheck;
 import network.mycelium.identity.core.wire.SigningInput;
 
 /// Checks signatures within the budget of who sent them. A bad one is dropped, not the document.
-final class Verifier {
+public final class Verifier {
     private final SignatureCheck check;
     private final SignatureBudget budget = new SignatureBudget();
 
-    Verifier(SignatureCheck check) {
+    public Verifier(SignatureCheck check) {
         this.check = check;
     }
 
-    boolean isSpent(Sender from, long now) {
+    public boolean isSpent(Sender from, long now) {
         return !from.trusted() && budget.isSpent(from, now);
     }
 
     /// @param pause milliseconds, if the checks are too many for now: then none was made
-    record Verified(Map<Key, byte[]> good, long pause) {}
+    public record Verified(Map<Key, byte[]> good, long pause) {}
 
-    Verified verify(SigningInput domain, Hash document, Signed signed, Set<Key> wanted, Sender from, long now) {
+    public Verified verify(SigningInput domain, Hash document, Signed signed, Set<Key> wanted, Sender from, long now) {
         Map<Key, byte[]> candidates = new TreeMap<>();
         for (Signature signature : signed.signatures()) {
             if (wanted.contains(signature.key())) {

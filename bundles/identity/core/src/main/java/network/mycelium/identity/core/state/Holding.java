@@ -1,4 +1,4 @@
-package network.mycelium.identity.core.store;
+package network.mycelium.identity.core.state;
 
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +11,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
 /// What holds: a pure function of the set of documents and the pin. A live view of its store, so as little safe from
-/// several threads as that is; [DocumentStore#copy] gives one that stays as it is.
+/// several threads as that is; `DocumentStore.copy` gives one that stays as it is.
 public interface Holding {
     /// Whose key one is.
     sealed interface Who {

@@ -1,4 +1,4 @@
-package network.mycelium.identity.core.store;
+package network.mycelium.identity.core.state;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package network.mycelium.identity.core.store;
+package network.mycelium.identity.core.state;
 
 import java.util.Set;
 import network.mycelium.identity.core.document.Compaction;

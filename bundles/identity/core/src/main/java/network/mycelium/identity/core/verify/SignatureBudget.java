@@ -1,8 +1,9 @@
-package network.mycelium.identity.core.store;
+package network.mycelium.identity.core.verify;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import network.mycelium.identity.core.state.Limits;
 import network.mycelium.support.rate.TokenBucket;
 
 /// How many signatures are checked: buckets of tokens that fill with the time that is handed in. A second's worth fits
