@@ -180,6 +180,15 @@ class ArchitectureIT {
                 .check(CLASSES);
     }
 
+    /// A bundle embeds every package that it refers to, so users of the documents must not get the store or SWIM.
+    @Test
+    void the_documents_of_identity_depend_on_no_other_part_of_its_core() {
+        String core = "network.mycelium.identity.core.";
+        Predicate<String> documents = Set.of(core + "document", core + "member", core + "wire")::contains;
+        assertThat(broken(documents, to -> to.startsWith(core) && !documents.test(to) ? "would be embedded" : null))
+                .isEmpty();
+    }
+
     @Test
     void of_libp2p_only_tcp_knows_sockets() {
         noClasses()
