@@ -16,8 +16,9 @@ import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.identity.provider.health.MembershipReport;
 import network.mycelium.identity.provider.membership.CloneDetector;
 import network.mycelium.identity.provider.membership.MembershipProof;
-import network.mycelium.identity.provider.statements.NetworkStatements;
+import network.mycelium.identity.provider.statements.FirstSync;
 import network.mycelium.identity.provider.statements.StatementCompaction;
+import network.mycelium.identity.provider.statements.StatementSigner;
 import network.mycelium.libp2p.PeerId;
 
 /// Collects what the parts of a [Membership] have observed.
@@ -25,7 +26,8 @@ import network.mycelium.libp2p.PeerId;
 /// @param started as [System#nanoTime] gives it
 record MembershipStatus(
         MemberRoster roster,
-        NetworkStatements statements,
+        StatementSigner statements,
+        FirstSync sync,
         MembershipProof proof,
         StatementExchange exchange,
         CloneDetector clones,
@@ -47,7 +49,7 @@ record MembershipStatus(
                 clones.clones(),
                 documents.compactor(self, Compactor::isInUse) ? roster.outdated() : Set.of(),
                 exchange.apart(),
-                !statements.hasCompared()
+                !sync.isDone()
                         && System.nanoTime() - started > FIRST_SYNC.toNanos()
                         && documents.read(holding -> holding.isOperator(self)));
     }

@@ -25,11 +25,12 @@ import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.identity.provider.charters.NetworkCharters;
+import network.mycelium.identity.provider.documents.DocumentGossip;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.membership.CertificateTerms;
 import network.mycelium.identity.provider.membership.NewNetwork;
+import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Topic;
@@ -91,7 +92,7 @@ class ForgedSignaturesTest {
         Document<Genesis> genesis = Document.genesis(founded.genesis());
         documents = new NetworkDocuments(genesis, temp, new NodeSigner(FOUNDER), this::later, List::of);
         forger = new Forger(genesis.hash().toString());
-        documents.spread(topic, peer -> {}, disconnected::add);
+        new DocumentGossip(documents, peer -> {}, disconnected::add).start(topic);
         Document<Charter> first = documents.read(Holding::tip);
         List<Operator> operators =
                 List.of(new Operator("founder", Key.of(FOUNDER.self()), 0), new Operator("bob", Key.of(BOB.self()), 1));
@@ -123,7 +124,7 @@ class ForgedSignaturesTest {
     }
 
     private Charters.Charter charter() {
-        return documents.read(holding -> NetworkCharters.shown(holding.tip()));
+        return documents.read(holding -> CharterView.shown(holding.tip()));
     }
 
     /// Somebody else's true statement, with a signature that is none of who else may say it.

@@ -18,12 +18,12 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.identity.provider.charters.NetworkCharters;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.exchange.StatementExchange;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.membership.CertificateTerms;
 import network.mycelium.identity.provider.membership.NewNetwork;
+import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.node.command.Access;
@@ -52,7 +52,7 @@ class IdleComparisonTest {
     }
 
     private static List<byte[]> certificates(NetworkDocuments documents, Envelopes founder) {
-        Charters.Charter charter = documents.read(holding -> NetworkCharters.shown(holding.tip()));
+        Charters.Charter charter = documents.read(holding -> CharterView.shown(holding.tip()));
         var forger = new Forger(documents.genesis().hash().toString());
         List<byte[]> items = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {

@@ -35,7 +35,7 @@ import network.mycelium.libp2p.provider.swarm.Swarm;
 import network.mycelium.node.command.Access;
 
 /// A node with a real libp2p on loopback, without OSGi.
-final class TestNode implements AutoCloseable {
+final class TestNode implements MemberRegistry, AutoCloseable {
     final InstantSource clock;
     final Path folder;
     final NodeKeys keys;
@@ -93,29 +93,34 @@ final class TestNode implements AutoCloseable {
     }
 
     void boot(NodeKeys keys) throws IOException {
-        identity = new IdentityProvider(
-                folder, swarm, gossip, envelopes, new NodeSealing(key, new SecureRandom()), keys, clock, services -> {
-                    swarm.admissions().add(services.admission());
-                    statements = services.statements();
-                    charters = services.charters();
-                    presence = services.presence();
-                    quorum = services.quorum();
-                    decisions = services.decisions();
-                    sealed = services.sealed();
-                    monitor = services.monitor();
-                    return () -> {
-                        services.farewell().run();
-                        swarm.admissions().remove(services.admission());
-                        statements = null;
-                    };
-                });
         pending = null;
-        identity.pendingRegistry = upgrade -> {
-            pending = upgrade;
-            swarm.admissions().add(upgrade);
-            return () -> swarm.admissions().remove(upgrade);
-        };
+        identity = new IdentityProvider(
+                folder, swarm, gossip, envelopes, new NodeSealing(key, new SecureRandom()), keys, clock, this);
         identity.resume();
+    }
+
+    @Override
+    public Runnable register(Membership member) {
+        swarm.admissions().add(member.proof());
+        statements = member.statements();
+        charters = member.charters();
+        presence = member.presence();
+        quorum = member.quorum();
+        decisions = member.decisions();
+        sealed = member.sealed();
+        monitor = member.status();
+        return () -> {
+            member.farewell();
+            swarm.admissions().remove(member.proof());
+            statements = null;
+        };
+    }
+
+    @Override
+    public Runnable register(PendingUpgrade upgrade) {
+        pending = upgrade;
+        swarm.admissions().add(upgrade);
+        return () -> swarm.admissions().remove(upgrade);
     }
 
     String invite(int uses) throws IdentityException {

@@ -38,7 +38,8 @@ import network.mycelium.identity.provider.documents.OwnDocuments;
 import network.mycelium.identity.provider.documents.SignerFile;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.keys.RecoveryKey;
-import network.mycelium.identity.provider.statements.NetworkStatements;
+import network.mycelium.identity.provider.statements.FirstSync;
+import network.mycelium.identity.provider.statements.SigningPolicy;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.PeerId;
 
@@ -47,7 +48,8 @@ public final class CharterSigning {
     private static final int LEAST_PREFIX = 4;
 
     private final NetworkDocuments documents;
-    private final NetworkStatements statements;
+    private final SigningPolicy policy;
+    private final FirstSync sync;
     private final OwnDocuments own;
     private final NodeSigner signer;
     private final SignerFile memory;
@@ -55,13 +57,15 @@ public final class CharterSigning {
 
     public CharterSigning(
             NetworkDocuments documents,
-            NetworkStatements statements,
+            SigningPolicy policy,
+            FirstSync sync,
             OwnDocuments own,
             NodeSigner signer,
             SignerFile memory,
             InstantSource clock) {
         this.documents = documents;
-        this.statements = statements;
+        this.policy = policy;
+        this.sync = sync;
         this.own = own;
         this.signer = signer;
         this.memory = memory;
@@ -232,7 +236,7 @@ public final class CharterSigning {
     ///
     /// @return items; nothing is told yet
     public List<byte[]> ownKey(NodeSigner next, List<String> codes) throws IdentityException {
-        statements.awaitCompared();
+        sync.await();
         var change = new Change.Replace(NodeSigner.peer(signer.key()), NodeSigner.peer(next.key()), Keep.ALL);
         Draft draft = draft(change, codes);
         List<byte[]> items = items(draft, sign(draft, List.of(signer, next), codes));
@@ -281,7 +285,7 @@ public final class CharterSigning {
     /// What no honest signer signs is refused; what is signed is on the disk before the signature leaves. One at a
     /// time, or two charters of one attempt could both be found good.
     private synchronized void remember(Draft draft) throws IdentityException {
-        List<String> why = statements.checked(checks -> checks.charter(draft.charter, draft.lists, clock.millis()));
+        List<String> why = policy.checked(checks -> checks.charter(draft.charter, draft.lists, clock.millis()));
         if (!why.isEmpty()) {
             throw new IdentityException(
                     Kind.DENIED, "This node does not sign that charter: %s.".formatted(String.join("; ", why)));
@@ -301,7 +305,7 @@ public final class CharterSigning {
     /// Charters after the same one that this node signed before: they may hold where it cannot see, and this one would
     /// undo them there.
     Set<Hash> undoes(Document<Charter> charter) {
-        return statements.checked(checks -> checks.undoes(charter));
+        return policy.checked(checks -> checks.undoes(charter));
     }
 
     private static List<byte[]> items(Draft draft, List<Signature> signatures) {
@@ -314,7 +318,7 @@ public final class CharterSigning {
 
     /// Signs it by this node's key and these codes, and tells the others.
     Outcome say(Draft draft, List<String> codes) throws IdentityException {
-        statements.awaitCompared();
+        sync.await();
         List<byte[]> items = items(draft, sign(draft, List.of(signer), codes));
         try {
             synchronized (own) {

@@ -10,8 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.IdentityException;
@@ -19,10 +17,7 @@ import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Held;
-import network.mycelium.identity.core.state.Holding;
-import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.store.Outcome;
 import network.mycelium.identity.core.store.Preview;
@@ -31,9 +26,9 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.audit.AuditLog;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
-import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.keys.RecoveryKey;
 import network.mycelium.identity.provider.membership.Certificates;
+import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.PeerId;
 
@@ -42,7 +37,6 @@ public final class NetworkCharters implements Charters {
     private static final Logger LOG = System.getLogger(NetworkCharters.class.getName());
     /// At the bound the oldest is forgotten; `network revoke` does what it would have done.
     private static final int MAX_LEAVING = 64;
-    private static final int BRIEF = 12;
 
     private final NetworkDocuments documents;
     private final CharterSigning signing;
@@ -171,11 +165,11 @@ public final class NetworkCharters implements Charters {
     private Optional<Proposal> state(Hash hash) {
         return documents.read(holding -> holding.path().stream()
                 .filter(charter -> charter.hash().equals(hash))
-                .map(charter -> new Proposal(shown(charter), List.of(), 0))
+                .map(charter -> new Proposal(CharterView.shown(charter), List.of(), 0))
                 .findFirst()
                 .or(() -> holding.charterProposals().stream()
                         .filter(p -> p.charter().hash().equals(hash))
-                        .map(NetworkCharters::shown)
+                        .map(CharterView::shown)
                         .findFirst()));
     }
 
@@ -272,92 +266,30 @@ public final class NetworkCharters implements Charters {
 
     @Override
     public Charter present() {
-        return documents.read(holding -> shown(holding.tip()));
+        return documents.read(holding -> CharterView.shown(holding.tip()));
     }
 
     @Override
     public List<Charter> path() {
         return documents.read(
-                holding -> holding.path().stream().map(NetworkCharters::shown).toList());
+                holding -> holding.path().stream().map(CharterView::shown).toList());
     }
 
     @Override
     public List<Charter> rivals() {
         return documents.read(
-                holding -> holding.rivals().stream().map(NetworkCharters::shown).toList());
+                holding -> holding.rivals().stream().map(CharterView::shown).toList());
     }
 
     @Override
     public List<Proposal> proposals() {
         return documents.read(holding ->
-                holding.charterProposals().stream().map(NetworkCharters::shown).toList());
+                holding.charterProposals().stream().map(CharterView::shown).toList());
     }
 
     @Override
     public List<String> alarms() {
         return documents.read(
-                holding -> holding.alarms().stream().map(NetworkCharters::text).toList());
-    }
-
-    /// What is wrong, and what ends it.
-    public static String text(Alarm alarm) {
-        return switch (alarm) {
-            case Alarm.Fork(int version, Hash holds, List<Hash> rivals, Set<Key> both) ->
-                "Fork: of the charters of version %d that have enough signatures %s holds and %s lost; %s signed more than one. `network charter rebase` proposes the lost one again, `network charter pin %s` ends this alarm"
-                        .formatted(
-                                version,
-                                brief(holds),
-                                rivals.stream().map(NetworkCharters::brief).collect(Collectors.joining(", ")),
-                                both.isEmpty()
-                                        ? "nobody"
-                                        : both.stream()
-                                                .sorted()
-                                                .map(key -> NodeSigner.peer(key).toString())
-                                                .collect(Collectors.joining(", ")),
-                                brief(holds));
-            case Alarm.Locked(String member, Key key) ->
-                "Locked: two keys claim to follow %s of the member %s. `network recover` says which is right"
-                        .formatted(NodeSigner.peer(key), member);
-            case Alarm.UnknownFormat(long format, Hash charter) ->
-                "The operators signed %s, a charter of format %d that this version does not read. Update this node"
-                        .formatted(brief(charter), format);
-            case Alarm.LongChain(int charters) ->
-                "There are %d charters, of %d at most. Found another network before that"
-                        .formatted(charters, Limits.CHARTERS);
-            case Alarm.Quota(Optional<Key> operator, String unit, long used, long of) ->
-                "Quota nearly reached: %s has %d of %d %s. Remove what is no longer needed and run `network compact`, or run `network charter close`"
-                        .formatted(operator.map(Key::peer).orElse("the network"), used, of, unit);
-        };
-    }
-
-    private static String brief(Hash hash) {
-        return hash.toString().substring(0, BRIEF);
-    }
-
-    private static Proposal shown(Holding.CharterProposal p) {
-        return new Proposal(
-                shown(p.charter()),
-                p.signers().stream().sorted().map(NodeSigner::peer).toList(),
-                Math.max(p.missingOfParent(), p.missingOfOwn()));
-    }
-
-    public static Charter shown(Document<network.mycelium.identity.core.document.Charter> document) {
-        var c = document.content();
-        return new Charter(
-                c.version(),
-                document.hash().toString(),
-                c.attempt(),
-                Instant.ofEpochMilli(c.made()),
-                c.operators().stream()
-                        .map(o -> new Operator(o.name(), NodeSigner.peer(o.key()), o.since()))
-                        .toList(),
-                c.recovery().stream().map(NodeSigner::peer).toList(),
-                c.threshold(),
-                c.rules().stream()
-                        .map(r -> new Rule(r.kind(), r.operators(), r.once()))
-                        .toList(),
-                c.validators().stream().map(NodeSigner::peer).toList(),
-                c.roots().stream().map(Hash::toString).toList(),
-                c.floor());
+                holding -> holding.alarms().stream().map(CharterView::alarm).toList());
     }
 }

@@ -14,9 +14,9 @@ import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.SigningInput;
-import network.mycelium.identity.provider.charters.NetworkCharters;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.keys.RecoveryKey;
+import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
@@ -77,7 +77,7 @@ public final class ExportedDocuments {
         }
         return new ExportedCharter(
                 file(items),
-                NetworkCharters.shown(Document.charter(signed.document())),
+                CharterView.shown(Document.charter(signed.document())),
                 signed.signatures().stream()
                         .map(Signature::key)
                         .sorted()

@@ -9,18 +9,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Document;
@@ -28,9 +23,7 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.state.Alarm;
-import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
-import network.mycelium.identity.core.state.MemberState;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.DocumentStore;
@@ -38,8 +31,8 @@ import network.mycelium.identity.core.store.Outcome;
 import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.identity.provider.charters.NetworkCharters;
 import network.mycelium.identity.provider.keys.NodeSigner;
+import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.identity.provider.view.Rejection;
 import network.mycelium.libp2p.PeerId;
@@ -54,9 +47,6 @@ public final class NetworkDocuments {
     /// Longer documents are not told by gossip: the next comparison brings them.
     private static final int MAX_GOSSIP = 512 << 10;
 
-    /// How old the members' clocks may be by which something is shown.
-    private static final Duration CLOCKS_KEPT = Duration.ofSeconds(1);
-
     private static final String DOCUMENTS = "documents";
     private static final String CHARTER = "charter";
 
@@ -64,24 +54,14 @@ public final class NetworkDocuments {
     private final InstantSource clock;
     private final DocumentArchive archive;
     private final NetworkState state;
-    private final FallenStatements fallen;
-    private final Supplier<Collection<Long>> clocks;
-    /// Guarded by this, as are all that lies on the disk and what was shown.
+    /// Guarded by this, as are the files, `shown`, `credentials` and `viewClock`.
     private final DocumentStore store;
 
-    private final Map<Register, Held> shown = new HashMap<>();
-    /// Whether another charter holds since what holds was told last.
-    private boolean charterChanged;
-
-    private final PeerId self;
-    /// This node's first peer id. It is stored, because a revocation names no later key and outranks the certificate.
-    private String ownId;
-
-    private List<Long> othersClock = List.of();
-    private long clocksAsked = System.nanoTime() - 2 * CLOCKS_KEPT.toNanos();
+    private final ShownStatements shown;
+    private final MemberCredentials credentials;
+    private final ViewClock viewClock;
     private final List<Alarm> raised = new ArrayList<>();
     private final Announcements announcements = new Announcements();
-    private volatile Consumer<PeerId> behind = peer -> {};
     private volatile Consumer<PeerId> forger = peer -> {};
     private volatile Topic topic;
 
@@ -95,35 +75,21 @@ public final class NetworkDocuments {
             throws IOException {
         this.genesis = genesis;
         this.clock = clock;
-        this.clocks = clocks;
-        this.self = NodeSigner.peer(signer.key());
+        this.viewClock = new ViewClock(clock, clocks);
         this.state = new NetworkState(folder.resolve(CHARTER));
-        this.fallen = new FallenStatements(folder.resolve("fallen"));
+        var fallen = new FallenStatements(folder.resolve("fallen"));
         this.store = new DocumentStore(genesis, signer.check());
         state.pin().ifPresent(store::pin);
         store.onceForgotten(state.onceForgotten());
         this.archive = new DocumentArchive(folder.resolve(DOCUMENTS), store, clock);
         archive.load();
-        store.holding().all().forEach(held -> shown.put(held.statement().register(), held));
-        this.ownId = state.memberId().orElse(self.toString());
-        noteOwnId();
-    }
-
-    private void noteOwnId() {
-        Optional<String> id = new MemberView(store.holding(), 0).state(self).map(MemberState::id);
-        if (id.isPresent() && !id.get().equals(ownId)) {
-            ownId = id.get();
-            try {
-                state.memberId(ownId);
-            } catch (IOException e) {
-                LOG.log(Level.WARNING, "this node''s first peer id cannot be stored: {0}", e.getMessage());
-            }
-        }
+        this.shown = new ShownStatements(store, archive, fallen, clock);
+        this.credentials = new MemberCredentials(store, state, NodeSigner.peer(signer.key()));
     }
 
     /// Why this node is not a member, if its documents show that.
     public synchronized Optional<Rejection> rejection() {
-        return isWaiting() ? Optional.empty() : Rejection.of(store.holding(), now(), self, ownId);
+        return shown.isWaiting() ? Optional.empty() : credentials.rejection(now());
     }
 
     /// Asks what a signer may compact now.
@@ -160,61 +126,18 @@ public final class NetworkDocuments {
         return question.apply(store);
     }
 
-    /// The time to show by.
     private long now() {
-        long nanos = System.nanoTime();
-        if (nanos - clocksAsked > CLOCKS_KEPT.toNanos()) {
-            clocksAsked = nanos;
-            // The latest alone counts; none of them is ahead of this node's in the end.
-            othersClock = clocks.get().stream()
-                    .max(Comparator.naturalOrder())
-                    .map(List::of)
-                    .orElse(List.of());
-        }
-        return store.holding().now(clock.millis(), othersClock);
+        return viewClock.now(store.holding());
     }
 
-    /// From now on what is new is told to the members that follow the topic, and theirs is taken.
-    ///
-    /// @param ask called with a peer that knows charters or lists that this node lacks
-    /// @param disconnect called with a peer that sent too many signatures that are none
-    public void spread(Topic on, Consumer<PeerId> ask, Consumer<PeerId> disconnect) {
-        behind = ask;
+    /// @param disconnect called with a peer that sent too many invalid signatures
+    void onForgery(Consumer<PeerId> disconnect) {
         forger = disconnect;
-        on.validate(this::verdict);
+    }
+
+    /// Publishes on this topic what this node signs or imports from now on.
+    void publishOn(Topic on) {
         topic = on;
-    }
-
-    /// Its author signed the message and answers for it: who passed it on may have found enough in it that is good.
-    private Topic.Verdict verdict(Topic.Message message) {
-        PeerId peer = message.via().orElse(message.from());
-        Outcome outcome = take(message.data(), author(message.from()));
-        return switch (outcome) {
-            case Outcome.Kept kept -> {
-                if (kept.charters() && !read(Holding::missingLists).isEmpty()) {
-                    behind.accept(peer);
-                }
-                yield Topic.Verdict.ACCEPT;
-            }
-            case Outcome.Refused refused -> {
-                LOG.log(Level.DEBUG, "a document by {0} is refused: {1}", message.from(), refused.why());
-                yield Topic.Verdict.REJECT;
-            }
-            case Outcome.Disconnect _ -> {
-                forger.accept(message.from());
-                yield Topic.Verdict.IGNORE;
-            }
-            case Outcome.NeedsCharter _, Outcome.NeedsList _, Outcome.NeedsPinned _ -> {
-                behind.accept(peer);
-                // This node is the one that knows too little, so nobody is blamed.
-                yield Topic.Verdict.IGNORE;
-            }
-            case Outcome.Nothing _, Outcome.Wait _ -> Topic.Verdict.IGNORE;
-        };
-    }
-
-    private Sender author(PeerId from) {
-        return view(view -> view.isMember(from)) ? Sender.member(from.toString()) : Sender.stranger(from.toString());
     }
 
     /// Takes a document of somebody else's.
@@ -225,8 +148,8 @@ public final class NetworkDocuments {
             outcome = store.offer(item, from, clock.millis());
             if (outcome instanceof Outcome.Kept kept) {
                 archive.keep(List.of(kept.document()));
-                charterChanged |= kept.charters();
-                changes = changes();
+                shown.noteCharter(kept.charters());
+                changes = shown.changes();
             }
         }
         if (outcome instanceof Outcome.Kept) {
@@ -253,7 +176,7 @@ public final class NetworkDocuments {
                         outcome = store.offer(item, from, clock.millis());
                         if (outcome instanceof Outcome.Kept kept) {
                             news.add(kept.document());
-                            charterChanged |= kept.charters();
+                            shown.noteCharter(kept.charters());
                         }
                     }
                     if (outcome instanceof Outcome.Disconnect bad) {
@@ -269,7 +192,7 @@ public final class NetworkDocuments {
         } finally {
             synchronized (this) {
                 archive.keep(news);
-                changes = changes();
+                changes = shown.changes();
             }
             if (!news.isEmpty()) {
                 tell(changes);
@@ -300,74 +223,18 @@ public final class NetworkDocuments {
         return archive.arrived(document);
     }
 
-    /// What began and ceased to hold since the last call. Whatever a charter made fall is kept apart.
-    private List<Statement> changes() {
-        // Until it can be judged nothing is told, and what was shown is shown on: most of it comes back.
-        if (isWaiting()) {
-            return List.of();
-        }
-        archive.judge();
-        Holding holding = store.holding();
-        DocumentStore.Changes since = store.takeChanges();
-        Set<Register> registers = new TreeSet<>(since.registers());
-        if (since.all()) {
-            registers.addAll(shown.keySet());
-            holding.all().forEach(held -> registers.add(held.statement().register()));
-        }
-        List<Statement> changes = new ArrayList<>();
-        List<Held> fell = new ArrayList<>();
-        for (Register register : registers) {
-            Optional<Held> holds = holding.holds(register);
-            Held before = holds.isPresent() ? shown.put(register, holds.get()) : shown.remove(register);
-            if (holds.isEmpty() && before != null) {
-                fell.add(before);
-                changes.add(MemberView.statement(before));
-            } else if (holds.filter(held -> before == null || !held.document().equals(before.document()))
-                    .isPresent()) {
-                changes.add(MemberView.statement(holds.get()));
-            }
-        }
-        if (charterChanged) {
-            fallen.add(fell.stream().filter(Held::isObject).toList(), clock.millis());
-            charterChanged = false;
-        } else {
-            fallen.forget(fell);
-        }
-        return changes;
-    }
-
-    /// Whether a charter that this node is sure of, or a list of the charter, is still to come.
-    private boolean isWaiting() {
-        Holding holding = store.holding();
-        return holding.missingPin().isPresent() || !holding.missingLists().isEmpty();
-    }
-
-    /// What is shown of a kind now.
+    /// The statements of a kind that are shown now.
     public synchronized List<Statement> of(String kind) {
-        if (!isWaiting()) {
-            return new MemberView(store.holding(), now()).of(kind);
-        }
-        long now = now();
-        return shown.values().stream()
-                .filter(held -> held.statement().kind().equals(kind) && !Holding.expired(held, now))
-                .sorted(Comparator.comparing(held -> held.statement().register()))
-                .map(MemberView::statement)
-                .toList();
+        return shown.of(kind, now());
     }
 
     public synchronized Optional<Statement> find(Register register) {
-        if (!isWaiting()) {
-            return new MemberView(store.holding(), now()).find(register);
-        }
-        long now = now();
-        return Optional.ofNullable(shown.get(register))
-                .filter(held -> !Holding.expired(held, now))
-                .map(MemberView::statement);
+        return shown.find(register, now());
     }
 
     /// Who is certainly no member: while a list is missing nobody's certificate is judged.
     public synchronized boolean isFormer(PeerId peer) {
-        return !isWaiting() && !new MemberView(store.holding(), now()).isMember(peer);
+        return !shown.isWaiting() && !new MemberView(store.holding(), now()).isMember(peer);
     }
 
     private void tell(List<Statement> changes) {
@@ -379,7 +246,7 @@ public final class NetworkDocuments {
         List<Alarm> now = store.holding().alarms();
         now.stream()
                 .filter(alarm -> !raised.contains(alarm))
-                .forEach(alarm -> LOG.log(Level.WARNING, "the network''s charter: {0}", NetworkCharters.text(alarm)));
+                .forEach(alarm -> LOG.log(Level.WARNING, "the network''s charter: {0}", CharterView.alarm(alarm)));
         raised.clear();
         raised.addAll(now);
     }
@@ -407,7 +274,7 @@ public final class NetworkDocuments {
 
     /// Statements that a charter made fall, the last first.
     public synchronized List<FallenStatements.Fallen> fallen() {
-        return fallen.all(store.holding());
+        return shown.fallen();
     }
 
     public synchronized Set<Hash> digests() {
@@ -437,26 +304,17 @@ public final class NetworkDocuments {
 
     /// Whatever proves to somebody who knows the charters that this peer is a member.
     public synchronized List<byte[]> credentials(PeerId peer) {
-        return new MemberView(store.holding(), now())
-                .state(peer)
-                .map(member -> store.credentials(member.id()))
-                .orElse(List.of());
+        return credentials.of(peer, now());
     }
 
     /// What is in effect about a member: its certificate with renewals and rotations, its revocation, its exclusion.
     public synchronized List<byte[]> verdictOn(String id) {
-        List<byte[]> items = new ArrayList<>(store.credentials(id));
-        Stream.of(Register.member(id), Register.exclusion(id))
-                .flatMap(register -> store.holding().holds(register).stream())
-                .flatMap(held -> store.item(held.document().hash()).stream())
-                .forEach(items::add);
-        return items;
+        return credentials.verdictOn(id);
     }
 
     /// What this node shows to prove its membership. Once it is revoked, that is the revocation.
     public synchronized List<byte[]> ownCredentials() {
-        List<byte[]> credentials = credentials(self);
-        return credentials.isEmpty() ? verdictOn(ownId) : credentials;
+        return credentials.own(now());
     }
 
     public synchronized List<byte[]> everything() {
@@ -478,8 +336,8 @@ public final class NetworkDocuments {
         synchronized (this) {
             state.pin(pin);
             store.pin(pin);
-            charterChanged = true;
-            changes = changes();
+            shown.noteCharter(true);
+            changes = shown.changes();
         }
         tell(changes);
     }
@@ -490,7 +348,7 @@ public final class NetworkDocuments {
     public void tick(Duration ran) throws IOException {
         List<Statement> changes;
         synchronized (this) {
-            noteOwnId();
+            credentials.noteOwnId();
             store.forget(now());
             state.onceForgotten(store.onceForgotten());
             List<Pin> path = new ArrayList<>();
@@ -498,7 +356,7 @@ public final class NetworkDocuments {
                     .path()
                     .forEach(charter -> path.add(new Pin(charter.content().version(), charter.hash())));
             state.follow(path, ran).ifPresent(store::pin);
-            changes = changes();
+            changes = shown.changes();
         }
         tell(changes);
     }

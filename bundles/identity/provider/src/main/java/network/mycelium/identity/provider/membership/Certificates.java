@@ -21,7 +21,8 @@ import network.mycelium.identity.core.state.MemberState;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.documents.SignerFile;
-import network.mycelium.identity.provider.statements.NetworkStatements;
+import network.mycelium.identity.provider.statements.FirstSync;
+import network.mycelium.identity.provider.statements.StatementSigner;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.PeerId;
@@ -35,12 +36,14 @@ public final class Certificates {
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
 
     private final NetworkDocuments documents;
-    private final NetworkStatements statements;
+    private final StatementSigner statements;
+    private final FirstSync sync;
     private final SignerFile memory;
 
-    public Certificates(NetworkDocuments documents, NetworkStatements statements, SignerFile memory) {
+    public Certificates(NetworkDocuments documents, StatementSigner statements, FirstSync sync, SignerFile memory) {
         this.documents = documents;
         this.statements = statements;
+        this.sync = sync;
         this.memory = memory;
     }
 
@@ -195,7 +198,7 @@ public final class Certificates {
     /// Gives a reachable member the time to report revocations first. Expired members cannot, so it may be in vain.
     void tryToSync() {
         try {
-            statements.awaitCompared();
+            sync.await();
         } catch (IdentityException e) {
             System.getLogger(Certificates.class.getName())
                     .log(System.Logger.Level.INFO, "renewing certificates without a sync: {0}", e.getMessage());

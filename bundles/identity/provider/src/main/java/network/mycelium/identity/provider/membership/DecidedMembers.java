@@ -13,7 +13,7 @@ import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
-import network.mycelium.identity.provider.statements.NetworkStatements;
+import network.mycelium.identity.provider.statements.StatementSigner;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
@@ -25,10 +25,10 @@ public final class DecidedMembers implements MemberDecisions {
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
 
     private final NetworkDocuments documents;
-    private final NetworkStatements statements;
+    private final StatementSigner statements;
     private final Certificates certificates;
 
-    public DecidedMembers(NetworkDocuments documents, NetworkStatements statements, Certificates certificates) {
+    public DecidedMembers(NetworkDocuments documents, StatementSigner statements, Certificates certificates) {
         this.documents = documents;
         this.statements = statements;
         this.certificates = certificates;

@@ -26,7 +26,6 @@ import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.exchange.CharterExchange;
-import network.mycelium.identity.provider.upgrade.Succession;
 import network.mycelium.identity.provider.view.Rejection;
 import network.mycelium.libp2p.Admission;
 import network.mycelium.libp2p.Connection;
@@ -51,6 +50,9 @@ import network.mycelium.libp2p.core.wire.Delimited;
 public final class MembershipProof implements Admission, ProtocolHandler {
     private static final Logger LOG = System.getLogger(MembershipProof.class.getName());
     public static final String PROTOCOL = "/mycelium/membership/2.0.0";
+    /// Members of format 1 use it to fetch the upgraded network, before they can prove their membership.
+    public static final String UPGRADE_PROTOCOL = "/mycelium/upgrade/1.0.0";
+
     private static final String DOMAIN = "mycelium-membership";
     private static final byte[] TYPE = {};
     private static final int MAX_HELLO = 256;
@@ -77,7 +79,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
 
     @Override
     public Set<String> protocols() {
-        return Set.of(PROTOCOL, JoinProtocol.PROTOCOL, Succession.PROTOCOL);
+        return Set.of(PROTOCOL, JoinProtocol.PROTOCOL, UPGRADE_PROTOCOL);
     }
 
     @Override

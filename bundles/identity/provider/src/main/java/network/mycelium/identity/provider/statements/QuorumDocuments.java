@@ -19,11 +19,13 @@ import network.mycelium.identity.provider.view.MemberView;
 /// What validators need of the documents that this node has. Safe from any thread.
 public final class QuorumDocuments implements Quorum {
     private final NetworkDocuments documents;
-    private final NetworkStatements statements;
+    private final StatementSigner signer;
+    private final SigningPolicy policy;
 
-    public QuorumDocuments(NetworkDocuments documents, NetworkStatements statements) {
+    public QuorumDocuments(NetworkDocuments documents, StatementSigner signer, SigningPolicy policy) {
         this.documents = documents;
-        this.statements = statements;
+        this.signer = signer;
+        this.policy = policy;
     }
 
     @Override
@@ -62,13 +64,13 @@ public final class QuorumDocuments implements Quorum {
 
     @Override
     public byte[] draft(String kind, String key, byte[] body, Duration life) throws IdentityException {
-        return statements.draft(new Register(kind, key), body, life).bytes();
+        return signer.draft(new Register(kind, key), body, life).bytes();
     }
 
     @Override
     public Optional<byte[]> reissued(byte[] document) throws IdentityException {
         Statement old = parse(document).content();
-        long sequence = statements.checked(checks -> checks.sequence(old.register(), 0));
+        long sequence = policy.checked(checks -> checks.sequence(old.register(), 0));
         return documents.read(holding -> {
             int present = holding.charter().version();
             boolean overtaken = holding.holds(old.register())
@@ -97,8 +99,7 @@ public final class QuorumDocuments implements Quorum {
 
     @Override
     public List<String> objections(byte[] document) throws IdentityException {
-        Document<Statement> said = parse(document);
-        return statements.checked(checks -> checks.statement(said));
+        return policy.objections(parse(document));
     }
 
     private static Document<Statement> parse(byte[] document) throws IdentityException {
@@ -111,6 +112,6 @@ public final class QuorumDocuments implements Quorum {
 
     @Override
     public network.mycelium.identity.Statement sign(byte[] document) throws IdentityException {
-        return statements.signDecided(parse(document));
+        return signer.signDecided(parse(document));
     }
 }

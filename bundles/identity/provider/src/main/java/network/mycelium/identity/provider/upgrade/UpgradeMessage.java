@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import network.mycelium.identity.core.wire.Fields;
+import network.mycelium.identity.provider.membership.MembershipProof;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -18,7 +19,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param succession the founder's envelope over the ids of the old and the new network; empty if there is none yet
 /// @param items the documents of the new network
 record UpgradeMessage(String refused, List<byte[]> statements, byte[] succession, byte[] genesis, List<byte[]> items) {
-    static final String PROTOCOL = "/mycelium/upgrade/1.0.0";
+    static final String PROTOCOL = MembershipProof.UPGRADE_PROTOCOL;
     static final int MAX_REQUEST = 256 << 10;
     static final int MAX_RESPONSE = 32 << 20;
     static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -1,0 +1,22 @@
+package network.mycelium.identity.provider;
+
+import java.time.InstantSource;
+import java.util.function.Supplier;
+import network.mycelium.identity.QuorumEngine;
+import network.mycelium.identity.core.swim.Timing;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PubSub;
+import network.mycelium.libp2p.Sealing;
+
+/// What a membership needs from the node.
+///
+/// @param engines supplies null while this node has no consensus engine
+record NodeServices(
+        Host host,
+        PubSub pubSub,
+        Envelopes envelopes,
+        Sealing sealing,
+        InstantSource clock,
+        Supplier<Timing> timing,
+        Supplier<QuorumEngine> engines) {}
