@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,6 +46,10 @@ class ArchitectureIT {
 
     /// Each capability's algorithms, without OSGi.
     private static final Predicate<String> CORE = name -> name.matches("network\\.mycelium\\.\\w+\\.core(\\..*)?");
+
+    /// The modules that have a cycle between their own packages. Do not add to them.
+    private static final List<String> KNOWN_CYCLES =
+            List.of("bft.provider", "containers.provider", "containers.runtime", "shell.provider", "spores.provider");
 
     private static List<BuiltModule> modules() {
         try {
@@ -173,10 +178,16 @@ class ArchitectureIT {
     }
 
     @Test
-    void the_packages_of_libp2p_know_each_other_one_way() {
-        slices().matching("network.mycelium.libp2p.provider.(*)..")
-                .should()
-                .beFreeOfCycles()
+    void packages_form_no_cycle() {
+        SliceRule rule = slices().matching("network.mycelium.(**)").should().beFreeOfCycles();
+        for (String known : KNOWN_CYCLES) {
+            var inside = JavaClass.Predicates.resideInAPackage("network.mycelium." + known + "..");
+            rule = rule.ignoreDependency(inside, inside);
+        }
+        // Both packages are exported, so their types cannot move.
+        rule.ignoreDependency(
+                        JavaClass.Predicates.resideInAPackage("network.mycelium.component.state"),
+                        JavaClass.Predicates.resideInAPackage("network.mycelium.component"))
                 .check(CLASSES);
     }
 
