@@ -9,6 +9,7 @@
   <name>Mycelium :: bft :: core</name>
   <description>How validators agree though some of them lie: Simplex, and the ledger that it orders, as pure state machines.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>

@@ -182,7 +182,7 @@ final class CatchUp {
             replica.rounds.prune();
             replica.closer = true;
             snapshots.restored(finalization, state);
-            replica.journal.whenKept(() -> replica.output.restored(block, after));
+            replica.journal.whenVotesSynced(() -> replica.output.restored(block, after));
             return true;
         } catch (IllegalArgumentException e) {
             // Not the state that the block names; another one is asked.

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import network.mycelium.bft.core.chain.Application;
 import network.mycelium.bft.core.chain.Block;
 import network.mycelium.bft.core.chain.Chain;
+import network.mycelium.bft.core.message.JournalRecord;
 import network.mycelium.bft.core.message.JournalRecord.Begun;
 import network.mycelium.bft.core.message.JournalRecord.Promised;
 import network.mycelium.bft.core.message.JournalRecord.Received;
@@ -18,6 +19,7 @@ import network.mycelium.bft.core.vote.Signatures.Signed;
 import network.mycelium.bft.core.vote.Subject;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.bft.core.vote.Vote;
+import network.mycelium.support.journal.Journal;
 
 /// What all parts of a validator share: who it is, where it is, what it knows, and its ways out. Nothing gets
 /// out before the votes that were given until then are on the disk.
@@ -29,7 +31,7 @@ final class Replica {
     final Application application;
     final Signatures signatures;
     final Simplex.Output output;
-    final Journal journal;
+    final Journal<JournalRecord> journal;
     final Chain chain;
     final Rounds rounds;
     /// Becomes false if the journal turns out to lack a vote.
@@ -55,7 +57,7 @@ final class Replica {
         this.application = setup.application();
         this.signatures = setup.signatures();
         this.output = output;
-        this.journal = new Journal(output);
+        this.journal = new Journal<>(output::persist, Promised.class::isInstance, _ -> 0);
         this.chain = chain;
         this.rounds = new Rounds(validators, chain);
         this.now = now;
@@ -82,11 +84,11 @@ final class Replica {
     }
 
     void send(int to, Message message) {
-        journal.whenKept(() -> output.send(to, message));
+        journal.whenVotesSynced(() -> output.send(to, message));
     }
 
     void broadcast(Message message) {
-        journal.whenKept(() -> {
+        journal.whenVotesSynced(() -> {
             for (int to = 0; to < validators.size(); to++) {
                 if (to != self) {
                     output.send(to, message);

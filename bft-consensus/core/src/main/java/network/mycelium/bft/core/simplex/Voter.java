@@ -180,7 +180,7 @@ final class Voter {
         if (reached.isPresent()) {
             Certificate finalization = reached.get();
             List<Decided> decided = replica.chain.decide(finalization);
-            replica.journal.whenKept(() -> replica.output.decided(decided, finalization));
+            replica.journal.whenVotesSynced(() -> replica.output.decided(decided, finalization));
             rounds.prune();
             end = replica.chain.state().ended() ? finalization : null;
         }

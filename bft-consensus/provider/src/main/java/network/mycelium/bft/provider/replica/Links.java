@@ -35,7 +35,7 @@ final class Links implements AutoCloseable {
 
     /// Told what came in; the action is to be run when it was looked at.
     interface Receiver {
-        void receive(int from, Message message, Runnable done) throws InterruptedException;
+        void receive(int from, Message message, Runnable done);
     }
 
     private final Host host;

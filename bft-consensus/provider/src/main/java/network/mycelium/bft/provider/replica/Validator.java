@@ -1,22 +1,19 @@
 package network.mycelium.bft.provider.replica;
 
-import java.io.UncheckedIOException;
+import static network.mycelium.support.driver.EventLoop.now;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.mycelium.bft.core.chain.Block;
 import network.mycelium.bft.core.chain.Chain.Decided;
 import network.mycelium.bft.core.chain.Snapshot;
 import network.mycelium.bft.core.chain.State;
+import network.mycelium.bft.core.message.JournalCodec;
 import network.mycelium.bft.core.message.JournalRecord;
 import network.mycelium.bft.core.message.Message;
 import network.mycelium.bft.core.simplex.Simplex;
@@ -24,6 +21,9 @@ import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.bft.core.vote.Evidence;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.storage.Log;
+import network.mycelium.support.driver.EventLoop;
+import network.mycelium.support.driver.JournalWriter;
 
 /// Takes part in one epoch on this node, or looks on. One thread gives the core its events, and the application its
 /// calls.
@@ -55,21 +55,19 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         private static final long serialVersionUID = 1;
 
         StoppedException(String why) {
-            super("this node takes no part in the consensus: " + why);
+            super("consensus is unavailable on this node: " + why);
         }
     }
 
     private final String name;
     private final Listener listener;
-    private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>(MAX_EVENTS);
+    private final EventLoop loop;
     private final EpochJournal journal;
-    private final JournalWriter writer;
+    private final JournalWriter<JournalRecord> writer;
     private final Simplex simplex;
     private final Links links;
     private final int validators;
     private final ValidatorActivity activity;
-    private final Thread thread;
-    private volatile String stopped = "";
     private volatile boolean rolledBack;
     /// The view of the last final block that was reported to the listener.
     private long decidedView;
@@ -93,86 +91,33 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         this.validators = validators.size();
         this.activity = new ValidatorActivity(validators.size(), now());
         this.journal = journal;
-        this.writer = new JournalWriter(journal.log(), name, this::synced, this::diskFailed);
+        this.loop = new EventLoop("bft " + name, MAX_EVENTS, StoppedException::new);
+        Log log = journal.log();
+        this.writer = new JournalWriter<>(
+                new JournalWriter.Disk(log::next, log::append, log::truncateBefore, Log.MAX_APPEND),
+                JournalCodec::encode,
+                JournalRecord.Saved.class::isInstance);
         this.simplex = new Simplex(setup, first, journal.records(), now(), this);
-        this.thread = Thread.ofPlatform().name("bft " + name).daemon().unstarted(this::run);
         this.links = new Links(host, epoch, validators, admitted, this::received);
-        writer.start();
-        thread.start();
-    }
-
-    private static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        writer.start(name, this::synced, loop::diskFailed);
+        loop.start(simplex::deadline, simplex::tick, simplex::flush);
     }
 
     // Events.
 
-    private void run() {
-        Queue<Runnable> turn = new ArrayDeque<>();
-        try {
-            while (stopped.isEmpty()) {
-                Runnable first = events.poll(Math.max(0, simplex.deadline() - now()), TimeUnit.MILLISECONDS);
-                if (first != null) {
-                    turn.add(first);
-                    events.drainTo(turn);
-                    while (!turn.isEmpty()) {
-                        turn.remove().run();
-                    }
-                }
-                if (now() >= simplex.deadline()) {
-                    simplex.tick(now());
-                }
-                simplex.flush();
-            }
-        } catch (InterruptedException e) {
-            stopped = stopped.isEmpty() ? "it was closed" : stopped;
-        } catch (RuntimeException | Error e) {
-            stopped = "it failed: " + e.getMessage();
-            LOG.log(Level.ERROR, "the validator of epoch " + name + " failed and has stopped", e);
-        }
-        // Whoever asked since then is told, too.
-        events.drainTo(turn);
-        turn.forEach(Runnable::run);
-    }
-
-    private void received(int from, Message message, Runnable done) throws InterruptedException {
-        deliver(() -> {
+    private void received(int from, Message message, Runnable done) {
+        Runnable event = () -> {
             done.run();
-            if (stopped.isEmpty()) {
-                activity.received(from, message, decidedView, now());
-                simplex.receive(from, message, now());
-            }
-        });
+            activity.received(from, message, decidedView, now());
+            simplex.receive(from, message, now());
+        };
+        loop.put(event, done);
     }
 
-    private void deliver(Runnable event) throws InterruptedException {
-        while (stopped.isEmpty() && !events.offer(event, 1, TimeUnit.SECONDS)) {
-            // Asked again whether anybody still looks.
-        }
-    }
-
+    /// The vote mark is durable before the core learns of the sync, and so before the first vote is sent.
     private void synced(long position) {
-        try {
-            journal.begun();
-        } catch (UncheckedIOException e) {
-            diskFailed(e);
-            return;
-        }
-        try {
-            deliver(() -> {
-                if (stopped.isEmpty()) {
-                    simplex.synced(position, now());
-                }
-            });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void diskFailed(Throwable e) {
-        stopped = "its disk failed: " + e.getMessage();
-        thread.interrupt();
-        LOG.log(Level.ERROR, "the journal of epoch " + name + " cannot be written, so this node votes no more", e);
+        journal.begun();
+        loop.put(() -> simplex.synced(position, now()));
     }
 
     /// Does something on the validator's thread, where the application may be changed and asked. After it the core
@@ -180,20 +125,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
     ///
     /// @return fails with [StoppedException] if it takes no part any more
     public <T> CompletableFuture<T> call(Supplier<T> question) {
-        var answer = new CompletableFuture<T>();
-        Runnable event = () -> {
-            if (stopped.isEmpty()) {
-                answer.complete(question.get());
-            } else {
-                answer.completeExceptionally(new StoppedException(stopped));
-            }
-        };
-        if (!events.offer(event)) {
-            answer.completeExceptionally(new StoppedException("it has more to do than it can"));
-        } else if (!stopped.isEmpty()) {
-            answer.completeExceptionally(new StoppedException(stopped));
-        }
-        return answer;
+        return loop.request(answer -> answer.complete(question.get()));
     }
 
     public CompletableFuture<Simplex.Status> status() {
@@ -233,7 +165,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
 
     /// Why it takes no part any more, if so.
     public Optional<String> stopped() {
-        return Optional.of(stopped).filter(why -> !why.isEmpty());
+        return loop.stopped();
     }
 
     // What the core asks for.
@@ -296,8 +228,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
     @Override
     public void close() throws Exception {
         links.close();
-        thread.interrupt();
-        thread.join();
+        loop.close();
         writer.close();
     }
 }

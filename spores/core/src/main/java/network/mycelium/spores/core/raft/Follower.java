@@ -105,7 +105,7 @@ final class Follower implements Role {
     }
 
     private void answer(String from, HeartbeatResponse response) {
-        if (replica.journal.ballotSynced()) {
+        if (replica.journal.votesSynced()) {
             replica.output.send(from, response);
         } else {
             replica.journal.whenSynced(() -> replica.output.send(from, response));

@@ -4,6 +4,7 @@ import java.util.random.RandomGenerator;
 import network.mycelium.spores.core.raft.Entry.Kind;
 import network.mycelium.spores.core.raft.JournalRecord.Ballot;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.support.journal.Journal;
 
 /// What a node has whatever its role is: term and vote, log, configuration, and how far it applied. The role changes
 /// here.
@@ -14,7 +15,7 @@ final class Replica {
     final String self;
     final RaftConfig config;
     final Raft.Output output;
-    final Journal journal;
+    final Journal<JournalRecord> journal;
     final EntryLog log;
     final Memberships memberships;
     private final RandomGenerator random;
@@ -45,7 +46,8 @@ final class Replica {
         this.current = now;
         this.targetHeard = now;
         this.leaderHeard = now - config.electionTimeout().toMillis();
-        this.journal = new Journal(output);
+        this.journal = new Journal<>(
+                output::persist, Ballot.class::isInstance, record -> record instanceof Entry entry ? entry.size() : 0);
         this.ballot = state.ballot();
         this.snapshot = state.snapshot();
         this.commit = snapshot.index();

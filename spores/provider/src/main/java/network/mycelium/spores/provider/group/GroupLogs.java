@@ -20,7 +20,7 @@ import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.StoreCodec;
 import network.mycelium.spores.provider.backup.Backup;
 import network.mycelium.spores.provider.backup.SavedKeys;
-import network.mycelium.spores.provider.raft.JournalWriter;
+import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.StateMachine;
 import network.mycelium.spores.provider.surroundings.ClusterView;
@@ -155,12 +155,12 @@ final class GroupLogs {
 
     /// @throws network.mycelium.storage.StorageException if it is damaged
     DurableState state(Log log) {
-        return DurableState.replay(Snapshot.first(Configuration.NONE), JournalWriter.read(log));
+        return DurableState.replay(Snapshot.first(Configuration.NONE), Group.records(log));
     }
 
     /// Whether a journal holds the beginning of a group. One that was being written when the node died does not.
     boolean hasBegun(Journal journal) {
-        for (JournalRecord record : JournalWriter.read(open(journal))) {
+        for (JournalRecord record : Group.records(open(journal))) {
             if (record instanceof Snapshot || record instanceof Entry) {
                 return true;
             }

@@ -1,19 +1,19 @@
 package network.mycelium.spores.provider.raft;
 
+import static network.mycelium.support.driver.EventLoop.now;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.SortedSet;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -22,6 +22,7 @@ import network.mycelium.spores.core.raft.Answer.Accepted;
 import network.mycelium.spores.core.raft.Answer.Refused;
 import network.mycelium.spores.core.raft.DurableState;
 import network.mycelium.spores.core.raft.Entry;
+import network.mycelium.spores.core.raft.JournalCodec;
 import network.mycelium.spores.core.raft.JournalRecord;
 import network.mycelium.spores.core.raft.MemberProgress;
 import network.mycelium.spores.core.raft.Message;
@@ -35,6 +36,8 @@ import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.StoreCodec;
 import network.mycelium.storage.Log;
+import network.mycelium.support.driver.EventLoop;
+import network.mycelium.support.driver.JournalWriter;
 
 /// A member of a group on this node, with its copy of the store. One thread gives the core its events; who asks
 /// gets a future.
@@ -53,15 +56,14 @@ public final class Group implements Raft.Output, AutoCloseable {
     private static final long COUNT_MILLIS = 1_000;
     private static final Logger LOG = System.getLogger(Group.class.getName());
 
+    private final String group;
     private final String name;
-    private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>(MAX_EVENTS);
+    private final EventLoop loop;
     private final Requests requests = new Requests();
-    private final JournalWriter journal;
+    private final JournalWriter<JournalRecord> journal;
     private final Peers peers;
     private final Raft raft;
-    private final Thread thread;
     private volatile Raft.Status status;
-    private volatile String stopped = "";
     private volatile CompletableFuture<Void> nextChange = new CompletableFuture<>();
     /// Since when no leader is known; 0 while one is.
     private volatile long leaderless = now();
@@ -90,16 +92,23 @@ public final class Group implements Raft.Output, AutoCloseable {
             RaftConfig config,
             Predicate<PeerId> admitted,
             long snapshotBytes) {
+        this.group = group;
         this.name = name;
-        DurableState state = DurableState.replay(Snapshot.first(founders), JournalWriter.read(log));
-        this.journal = new JournalWriter(log, group, this::synced, this::diskFailed);
+        DurableState state = DurableState.replay(Snapshot.first(founders), records(log));
+        this.loop = new EventLoop(
+                "raft " + group,
+                MAX_EVENTS,
+                why -> new UnavailableException("the Raft member on this node is unavailable: " + why));
+        this.journal = new JournalWriter<>(
+                new JournalWriter.Disk(log::next, log::append, log::truncateBefore, Log.MAX_APPEND),
+                JournalCodec::encode,
+                Snapshot.class::isInstance);
         this.raft = new Raft(name, config, state, RandomGenerator.getDefault(), now(), this);
         this.status = raft.status();
         this.last = new Position(raft.lastTerm(), raft.last());
         this.counted = now();
         this.machine = new StateMachine(state.snapshot());
-        this.compaction = new Compaction(name, raft, machine, snapshotBytes, this::deliver);
-        this.thread = Thread.ofPlatform().name("raft " + group).daemon().unstarted(this::run);
+        this.compaction = new Compaction(name, raft, machine, snapshotBytes, loop::put);
         this.peers = new Peers(host, group, name, admitted, this::received, this::lost);
     }
 
@@ -114,58 +123,38 @@ public final class Group implements Raft.Output, AutoCloseable {
         return new Group(host, group, name, Configuration.NONE, log, config, admitted, SNAPSHOT_BYTES).start();
     }
 
-    Group start() {
-        journal.start();
-        thread.start();
-        return this;
+    /// Reads a whole journal.
+    ///
+    /// @throws network.mycelium.storage.StorageException if it is damaged; this node must not participate then
+    public static List<JournalRecord> records(Log log) {
+        List<byte[]> records = new ArrayList<>();
+        for (long at = log.first(); at < log.next(); at = log.first() + records.size()) {
+            records.addAll(log.read(at, Log.MAX_APPEND));
+        }
+        return JournalCodec.decode(records);
     }
 
-    private static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    Group start() {
+        var _ = loop.ended().thenAccept(requests::fail);
+        journal.start(group, position -> loop.put(() -> raft.synced(position, now())), loop::diskFailed);
+        loop.start(raft::deadline, raft::tick, this::endTurn);
+        return this;
     }
 
     // Events.
 
-    private void run() {
-        Queue<Runnable> turn = new ArrayDeque<>();
-        try {
-            while (stopped.isEmpty()) {
-                Runnable first = events.poll(Math.max(0, raft.deadline() - now()), TimeUnit.MILLISECONDS);
-                if (first != null) {
-                    // All that waits: a node that was held up must hear the others before it judges them by the
-                    // time.
-                    turn.add(first);
-                    events.drainTo(turn);
-                    while (!turn.isEmpty()) {
-                        // One that fails is not run again.
-                        turn.remove().run();
-                    }
-                }
-                if (now() >= raft.deadline()) {
-                    raft.tick(now());
-                }
-                countTime();
-                raft.flush();
-                compaction.look();
-                behindMillis = raft.behindMillis();
-                if (last.index() != raft.last() || last.term() != raft.lastTerm()) {
-                    last = new Position(raft.lastTerm(), raft.last());
-                }
-            }
-        } catch (InterruptedException e) {
-            stopped = stopped.isEmpty() ? "it was closed" : stopped;
-        } catch (RuntimeException | Error e) {
-            stopped = "it failed: " + e;
-            LOG.log(Level.ERROR, "this node's member " + name + " of a group failed and has stopped", e);
+    private void endTurn() {
+        countTime();
+        raft.flush();
+        compaction.look();
+        behindMillis = raft.behindMillis();
+        if (last.index() != raft.last() || last.term() != raft.lastTerm()) {
+            last = new Position(raft.lastTerm(), raft.last());
         }
-        // Whoever asked since then is told, too.
-        events.drainTo(turn);
-        turn.forEach(Runnable::run);
-        requests.fail(new UnavailableException("this node takes no part in the group: " + stopped));
     }
 
     private void received(String from, Message message) {
-        events.offer(() -> {
+        loop.offer(() -> {
             if (!isStranger(from)) {
                 raft.receive(from, message, now());
             }
@@ -182,24 +171,7 @@ public final class Group implements Raft.Output, AutoCloseable {
     }
 
     private void lost(String member) {
-        events.offer(() -> raft.lost(member, now()));
-    }
-
-    private void synced(long position) {
-        deliver(() -> raft.synced(position, now()));
-    }
-
-    /// For what must not be lost: a full queue is waited for.
-    private void deliver(Runnable event) {
-        while (stopped.isEmpty() && !events.offer(event)) {
-            Thread.yield();
-        }
-    }
-
-    private void diskFailed(Throwable e) {
-        stopped = "its disk failed: " + e.getMessage();
-        thread.interrupt();
-        LOG.log(Level.ERROR, "the journal of " + name + " cannot be written, so it takes no part any more", e);
+        loop.offer(() -> raft.lost(member, now()));
     }
 
     /// Sessions end by the time that leaders count.
@@ -218,29 +190,23 @@ public final class Group implements Raft.Output, AutoCloseable {
     /// Changes the store. The future fails with [UnavailableException] if another node leads, or if nobody knows
     /// whether it happened: a transaction can then be sent again.
     public CompletableFuture<Result> submit(Command command) {
-        var result = new CompletableFuture<Result>();
         byte[] bytes = StoreCodec.encode(command);
-        ask(result, () -> raft.propose(bytes), accepted -> requests.add(accepted, result));
-        return result;
+        return ask(() -> raft.propose(bytes), (result, accepted) -> requests.add(accepted, result));
     }
 
     /// Reads what is newest.
     public <T> CompletableFuture<T> read(Function<Store, T> question) {
-        var answer = new CompletableFuture<T>();
-        enqueue(answer, () -> {
+        return loop.request(answer -> {
             long read = requests.add(question, answer);
             if (raft.read(read, now()) instanceof Refused refused) {
                 requests.refused(read, refused.message());
             }
         });
-        return answer;
     }
 
     /// Reads what this node has, which may be old.
     public <T> CompletableFuture<T> readLocal(Function<Store, T> question) {
-        var answer = new CompletableFuture<T>();
-        enqueue(answer, () -> answer.complete(question.apply(machine.store())));
-        return answer;
+        return loop.request(answer -> answer.complete(question.apply(machine.store())));
     }
 
     /// Completes when the store has changed, on the group's thread. Ask for it before reading what was.
@@ -277,41 +243,26 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     /// Changes who belongs to the group; the future tells that the change is on its way.
     public CompletableFuture<Accepted> change(List<Change> changes) {
-        var result = new CompletableFuture<Accepted>();
-        ask(result, () -> raft.change(changes), result::complete);
-        return result;
+        return ask(() -> raft.change(changes), CompletableFuture::complete);
     }
 
     /// Gives the leadership to another voter, soon or not at all.
     public CompletableFuture<Accepted> transfer(String to) {
-        var result = new CompletableFuture<Accepted>();
-        ask(result, () -> raft.transfer(to, now()), result::complete);
-        return result;
+        return ask(() -> raft.transfer(to, now()), CompletableFuture::complete);
     }
 
     /// Takes the leadership from whoever has it: see [Raft#takeOver].
     public void takeOver() {
-        events.offer(() -> raft.takeOver(now()));
+        loop.offer(() -> raft.takeOver(now()));
     }
 
-    private void ask(
-            CompletableFuture<?> result,
-            java.util.function.Supplier<Answer> wish,
-            java.util.function.Consumer<Accepted> accepted) {
-        enqueue(result, () -> {
-            switch (wish.get()) {
-                case Accepted a -> accepted.accept(a);
+    private <T> CompletableFuture<T> ask(Supplier<Answer> operation, BiConsumer<CompletableFuture<T>, Accepted> then) {
+        return loop.request(result -> {
+            switch (operation.get()) {
+                case Accepted a -> then.accept(result, a);
                 case Refused r -> result.completeExceptionally(new UnavailableException(r.message()));
             }
         });
-    }
-
-    private void enqueue(CompletableFuture<?> result, Runnable event) {
-        if (!events.offer(event)) {
-            result.completeExceptionally(new UnavailableException(MAX_EVENTS + " requests wait already"));
-        } else if (!stopped.isEmpty()) {
-            result.completeExceptionally(new UnavailableException("this node takes no part in the group: " + stopped));
-        }
     }
 
     /// Who leads, and who belongs to the group, as this node knows it.
@@ -321,7 +272,7 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     /// Why this member does not take part any more, if so.
     public Optional<String> stopped() {
-        return Optional.of(stopped).filter(why -> !why.isEmpty());
+        return loop.stopped();
     }
 
     // What the core asks for.
@@ -333,7 +284,7 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     @Override
     public void discard(long position) {
-        journal.discard();
+        journal.discard(position);
     }
 
     @Override
@@ -393,8 +344,7 @@ public final class Group implements Raft.Output, AutoCloseable {
     @Override
     public void close() throws Exception {
         peers.close();
-        thread.interrupt();
-        thread.join();
+        loop.close();
         journal.close();
     }
 }

@@ -50,7 +50,7 @@ final class Requests {
         reads.remove(read).answer().completeExceptionally(new UnavailableException(why));
     }
 
-    void fail(UnavailableException why) {
+    void fail(RuntimeException why) {
         changes.values().forEach(change -> change.result().completeExceptionally(why));
         changes.clear();
         reads.values().forEach(read -> read.answer().completeExceptionally(why));

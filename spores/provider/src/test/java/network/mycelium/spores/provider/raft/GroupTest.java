@@ -203,7 +203,7 @@ class GroupTest {
         Member only = leader();
         only.log.close();
         assertThatThrownBy(() -> only.group.submit(put("a", "1")).get(30, TimeUnit.SECONDS))
-                .hasMessageContaining("takes no part in the group: its disk failed");
+                .hasMessageContaining("is unavailable: its disk failed");
         assertThat(only.group.stopped()).isPresent();
         assertThatThrownBy(() -> only.group.read(store -> store.revision()).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("its disk failed");
