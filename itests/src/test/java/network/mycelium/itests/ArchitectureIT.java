@@ -127,7 +127,7 @@ class ArchitectureIT {
                                 + "|java\\.net\\.(Server)?Socket\\.<init>|java\\.nio\\.channels\\..*\\.open")
                         || target.equals("java.util.Random.<init>") && !seeded
                         || target.equals("java.security.SecureRandom.<init>")
-                        || target.startsWith("network.mycelium.support.loop.")
+                        || target.matches("network\\.mycelium\\.support\\.(loop|driver|gossip)\\..*")
                         || target.startsWith("java.util.concurrent.ThreadLocalRandom.")) {
                     broken.add(access.getDescription() + ": have it handed in");
                 }

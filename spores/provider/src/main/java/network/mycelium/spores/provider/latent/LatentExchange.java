@@ -1,8 +1,6 @@
 package network.mycelium.spores.provider.latent;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +21,9 @@ import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.core.latent.Spread;
 import network.mycelium.spores.core.latent.UnverifiedRecord;
+import network.mycelium.support.gossip.AntiEntropy;
+import network.mycelium.support.gossip.AntiEntropy.Limits;
+import network.mycelium.support.gossip.AntiEntropy.Result;
 
 /// Latent records on their way: news to three neighbours, and comparisons, each on a stream of its own. Safe
 /// from any thread.
@@ -33,11 +34,10 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     private static final int MAX_MESSAGE = 1 << 20;
     /// Streams of one member that are answered at once; more are refused.
     private static final int MAX_STREAMS = 4;
-    /// Comparisons that follow each other while each brings something new.
-    private static final int MAX_ROUNDS = 30;
+    /// A queue has each author once, and `Exchange.tell` limits the size of a message.
+    private static final Limits LIMITS = new Limits(Long.MAX_VALUE, Long.MAX_VALUE, 30);
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Logger LOG = System.getLogger(LatentExchange.class.getName());
 
     /// What a home answered.
     ///
@@ -52,7 +52,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     private final Map<PeerId, Integer> answering = new HashMap<>();
     /// By receiver, whose records it is to be told.
     private final Map<PeerId, Set<PeerId>> waiting = new HashMap<>();
-    private final Set<PeerId> sending = new HashSet<>();
+    private final AntiEntropy<PeerId, PeerId> gossip = new AntiEntropy<>("latent records", LIMITS, _ -> 1, this::send);
 
     /// @param keeps whether this node keeps records of others, so that they may tell and ask it
     LatentExchange(Host host, Envelopes envelopes, Members members, KeptRecords records, boolean keeps) {
@@ -87,42 +87,21 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
         return !waiting.isEmpty();
     }
 
-    /// Sends what waits, but to those who are still being told something.
+    /// Sends the gathered updates in the background.
     synchronized void flush() {
-        for (PeerId to : List.copyOf(waiting.keySet())) {
-            if (sending.add(to)) {
-                Set<PeerId> authors = waiting.remove(to);
-                Thread.ofVirtual().name("latent records to " + to).start(() -> send(to, authors));
-            }
-        }
+        waiting.forEach(gossip::push);
+        waiting.clear();
     }
 
-    /// Sends all that waits, also to those who are still being told something, and waits until they have it.
-    synchronized void flushAndWait(Duration limit) throws InterruptedException {
-        long until = KeptRecords.now() + limit.toMillis();
-        for (long left = limit.toMillis(); left > 0; left = until - KeptRecords.now()) {
-            flush();
-            if (sending.isEmpty()) {
-                return;
-            }
-            wait(left);
-        }
+    void flushAndWait(Duration timeout) throws InterruptedException {
+        flush();
+        gossip.awaitPushes(timeout);
     }
 
-    private void send(PeerId to, Set<PeerId> authors) {
-        try {
-            List<UnverifiedRecord> told = records.exchange(exchange -> exchange.tell(authors, KeptRecords.now()));
-            Stream stream = open(to);
-            try (stream) {
-                Delimited.write(stream, Message.of(told).toBytes());
-            }
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} learns of news by the next comparison: {1}", to, e.getMessage());
-        } finally {
-            synchronized (this) {
-                sending.remove(to);
-                notifyAll();
-            }
+    private void send(PeerId to, List<PeerId> authors) throws IOException {
+        List<UnverifiedRecord> told = records.exchange(exchange -> exchange.tell(authors, KeptRecords.now()));
+        try (Stream stream = open(to)) {
+            Delimited.write(stream, Message.of(told).toBytes());
         }
     }
 
@@ -169,33 +148,20 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     /// @return whether they differed
     /// @throws IOException if it does not answer, or answers nonsense
     boolean compare(PeerId with) throws IOException {
-        boolean differed = false;
-        try {
-            for (int round = 0; round < MAX_ROUNDS; round++) {
-                int news = compareOnce(with);
-                differed |= news >= 0;
-                if (news <= 0) {
-                    break;
-                }
-            }
-            return differed;
-        } catch (IllegalArgumentException e) {
-            throw new IOException("It compares latent records in a way that is not understood", e);
-        }
+        return gossip.sync(with, () -> compareOnce(with)) != Result.EQUAL;
     }
 
-    /// @return how many records were new here; less than 0 if both had the same
-    private int compareOnce(PeerId with) throws IOException {
+    private Result compareOnce(PeerId with) throws IOException {
         try (Stream stream = open(with)) {
             Delimited.write(
                     stream, records.exchange(exchange -> exchange.begin()).toBytes());
             Message second = read(stream);
             if (!second.isAboutSums()) {
-                return -1;
+                return Result.EQUAL;
             }
             Message third = records.exchange(exchange -> exchange.give(second, KeptRecords.now()));
             Delimited.write(stream, third.toBytes());
-            return records.take(read(stream).records(), with);
+            return records.take(read(stream).records(), with) > 0 ? Result.UPDATED : Result.DIFFERENT;
         }
     }
 
