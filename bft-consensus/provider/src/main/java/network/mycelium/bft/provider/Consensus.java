@@ -25,7 +25,7 @@ import network.mycelium.bft.provider.decision.VotePolicy;
 import network.mycelium.bft.provider.decision.VoteReports;
 import network.mycelium.bft.provider.epoch.EpochLogs;
 import network.mycelium.bft.provider.epoch.Part;
-import network.mycelium.bft.provider.fence.QuorumFencing;
+import network.mycelium.bft.provider.fence.ReplicatedLedger;
 import network.mycelium.bft.provider.replica.EnvelopeSignatures;
 import network.mycelium.bft.provider.request.Requests;
 import network.mycelium.component.fence.FenceTerm;
@@ -57,10 +57,10 @@ import org.osgi.service.metatype.annotations.Designate;
 
 /// This node's part in what its network's validators decide, while it belongs to one. Safe from any thread.
 @Component(
-        service = {Consensus.class, QuorumEngine.class, StatusLine.class},
+        service = {Consensus.class, ReplicatedLedger.class, QuorumEngine.class, StatusLine.class},
         configurationPid = BftConfig.PID)
 @Designate(ocd = BftConfig.class)
-public final class Consensus implements QuorumEngine, StatusLine, QuorumFencing.Source {
+public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedger {
     private final Charters charters;
     private final VotePolicy judge;
     private final Lies lies;

@@ -14,6 +14,7 @@ import network.mycelium.bft.core.ledger.Ledger;
 import network.mycelium.bft.core.ledger.Operation;
 import network.mycelium.bft.core.ledger.Outcome;
 import network.mycelium.bft.provider.fence.QuorumFencing;
+import network.mycelium.bft.provider.fence.ReplicatedLedger;
 import network.mycelium.component.fence.FencingAuthority.Grant;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.component.fence.FencingException.Kind;
@@ -37,7 +38,7 @@ class FencesTest {
         TestNodes.Node node = nodes.get(number);
         return new QuorumFencing(
                 Key.of(TestNodes.peer(node.number)),
-                new QuorumFencing.Source() {
+                new ReplicatedLedger() {
                     @Override
                     public Optional<Ledger> ledger() {
                         return node.engine.part().map(part -> part.ledger());

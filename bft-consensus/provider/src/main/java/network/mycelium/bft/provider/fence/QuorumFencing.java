@@ -1,7 +1,6 @@
 package network.mycelium.bft.provider.fence;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -12,7 +11,6 @@ import network.mycelium.bft.core.ledger.Operation.Release;
 import network.mycelium.bft.core.ledger.Operation.Renew;
 import network.mycelium.bft.core.ledger.Outcome;
 import network.mycelium.bft.core.ledger.Outcome.Code;
-import network.mycelium.bft.provider.Consensus;
 import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority;
@@ -31,18 +29,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class QuorumFencing implements FencingAuthority {
     private static final int SECONDS = 8;
 
-    /// The validators' ledger, as this node follows it.
-    public interface Source {
-        /// Empty while nothing is decided.
-        Optional<Ledger> ledger();
-
-        /// Why nothing is decided.
-        String why();
-
-        CompletableFuture<Outcome> submit(Operation operation);
-    }
-
-    private final Source consensus;
+    private final ReplicatedLedger consensus;
     private final Key self;
     private final FenceTerm term;
 
@@ -51,12 +38,12 @@ public final class QuorumFencing implements FencingAuthority {
     volatile Fencing fencing;
 
     @Activate
-    public QuorumFencing(@Reference Host host, @Reference Consensus consensus, @Reference FenceTerm term) {
+    public QuorumFencing(@Reference Host host, @Reference ReplicatedLedger consensus, @Reference FenceTerm term) {
         this(Key.of(host.id()), consensus, term);
     }
 
     /// @param self this node's key
-    public QuorumFencing(Key self, Source consensus, FenceTerm term) {
+    public QuorumFencing(Key self, ReplicatedLedger consensus, FenceTerm term) {
         this.self = self;
         this.term = term;
         this.consensus = consensus;
