@@ -2,8 +2,9 @@ package network.mycelium.spores.core.raft;
 
 import java.util.HashMap;
 import java.util.Map;
-import network.mycelium.spores.core.raft.Message.VoteRequest;
-import network.mycelium.spores.core.raft.Message.VoteResponse;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.VoteRequest;
+import network.mycelium.spores.core.raft.message.Message.VoteResponse;
 
 /// Asks for votes. In a pre-vote it only asks whether it would win, and changes no term (thesis, section 9.6).
 final class Candidate implements Role {

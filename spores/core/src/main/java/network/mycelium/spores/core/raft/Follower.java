@@ -1,12 +1,14 @@
 package network.mycelium.spores.core.raft;
 
-import network.mycelium.spores.core.raft.Message.Append;
-import network.mycelium.spores.core.raft.Message.AppendResponse;
-import network.mycelium.spores.core.raft.Message.Heartbeat;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
-import network.mycelium.spores.core.raft.Message.SnapshotResponse;
-import network.mycelium.spores.core.raft.Message.TimeoutNow;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.AppendResponse;
+import network.mycelium.spores.core.raft.message.Message.Heartbeat;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
+import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
+import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
 
 /// Takes the leader's log, and stands for election when it hears nothing.
 final class Follower implements Role {

@@ -4,13 +4,15 @@ import java.util.List;
 import network.mycelium.spores.core.raft.Answer.Accepted;
 import network.mycelium.spores.core.raft.Answer.Reason;
 import network.mycelium.spores.core.raft.Answer.Refused;
-import network.mycelium.spores.core.raft.Entry.Kind;
-import network.mycelium.spores.core.raft.Message.AppendResponse;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.SnapshotResponse;
-import network.mycelium.spores.core.raft.Message.TimeoutNow;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.AppendResponse;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
+import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
 
 /// Takes commands, brings them to a majority, and steps down when it hears none.
 final class Leader implements Role {

@@ -1,7 +1,9 @@
 package network.mycelium.spores.core.raft;
 
 import java.util.TreeMap;
-import network.mycelium.spores.core.raft.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 
 /// The configurations in a log. A node goes by the latest one, committed or not (thesis, section 4.1), and goes back

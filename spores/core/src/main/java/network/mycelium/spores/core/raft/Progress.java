@@ -2,6 +2,7 @@ package network.mycelium.spores.core.raft;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import network.mycelium.spores.core.raft.log.Snapshot;
 
 /// What a leader knows of one follower. Always `match < next`.
 ///

@@ -5,14 +5,19 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import network.mycelium.spores.core.raft.Answer.Reason;
 import network.mycelium.spores.core.raft.Answer.Refused;
-import network.mycelium.spores.core.raft.Message.Append;
-import network.mycelium.spores.core.raft.Message.Heartbeat;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
-import network.mycelium.spores.core.raft.Message.VoteRequest;
-import network.mycelium.spores.core.raft.Message.VoteResponse;
+import network.mycelium.spores.core.raft.log.DurableState;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.JournalRecord;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.Heartbeat;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
+import network.mycelium.spores.core.raft.message.Message.VoteRequest;
+import network.mycelium.spores.core.raft.message.Message.VoteResponse;
 
 /// One node of a Raft group as a state machine: events come in, effects go out by [Output]. The package's page explains
 /// the

@@ -1,8 +1,13 @@
 package network.mycelium.spores.core.raft;
 
 import java.util.random.RandomGenerator;
-import network.mycelium.spores.core.raft.Entry.Kind;
-import network.mycelium.spores.core.raft.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.DurableState;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.EntryLog;
+import network.mycelium.spores.core.raft.log.JournalRecord;
+import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.support.journal.Journal;
 

@@ -1,5 +1,7 @@
 package network.mycelium.spores.core.raft;
 
+import network.mycelium.spores.core.raft.message.Message;
+
 /// What a node is in its term. A role lives as long as it holds: what a former one asked for goes nowhere.
 sealed interface Role permits Follower, Candidate, Leader {
     /// Whom this node takes for the leader; empty if it knows none.

@@ -2,7 +2,8 @@ package network.mycelium.spores.core.raft;
 
 import java.io.ByteArrayOutputStream;
 import java.util.zip.CRC32C;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
+import network.mycelium.spores.core.raft.log.Snapshot;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 
 /// A snapshot that comes in parts. A part that is not the next one is left out, and parts that do not give the promised
 /// checksum begin again.

@@ -2,12 +2,12 @@ package network.mycelium.spores.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mycelium.spores.core.raft.Message.Heartbeat;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.TimeoutNow;
-import network.mycelium.spores.core.raft.Message.VoteRequest;
-import network.mycelium.spores.core.raft.Message.VoteResponse;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message.Heartbeat;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
+import network.mycelium.spores.core.raft.message.Message.VoteRequest;
+import network.mycelium.spores.core.raft.message.Message.VoteResponse;
 import org.junit.jupiter.api.Test;
 
 class ElectionTest {

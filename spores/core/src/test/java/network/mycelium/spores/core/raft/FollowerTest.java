@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.List;
-import network.mycelium.spores.core.raft.Entry.Kind;
-import network.mycelium.spores.core.raft.Message.Append;
-import network.mycelium.spores.core.raft.Message.AppendResponse;
-import network.mycelium.spores.core.raft.Message.Heartbeat;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
-import network.mycelium.spores.core.raft.Message.SnapshotResponse;
-import network.mycelium.spores.core.raft.Message.VoteRequest;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.AppendResponse;
+import network.mycelium.spores.core.raft.message.Message.Heartbeat;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
+import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
+import network.mycelium.spores.core.raft.message.Message.VoteRequest;
 import org.junit.jupiter.api.Test;
 
 class FollowerTest {

@@ -7,15 +7,16 @@ import java.util.List;
 import network.mycelium.spores.core.raft.Answer.Accepted;
 import network.mycelium.spores.core.raft.Answer.Reason;
 import network.mycelium.spores.core.raft.Answer.Refused;
-import network.mycelium.spores.core.raft.Message.Append;
-import network.mycelium.spores.core.raft.Message.AppendResponse;
-import network.mycelium.spores.core.raft.Message.Heartbeat;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
-import network.mycelium.spores.core.raft.Message.TimeoutNow;
-import network.mycelium.spores.core.raft.Message.VoteResponse;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.AppendResponse;
+import network.mycelium.spores.core.raft.message.Message.Heartbeat;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
+import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
+import network.mycelium.spores.core.raft.message.Message.VoteResponse;
 import org.junit.jupiter.api.Test;
 
 class LeaderTest {

@@ -2,7 +2,9 @@ package network.mycelium.spores.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.mycelium.spores.core.raft.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import org.junit.jupiter.api.Test;
 

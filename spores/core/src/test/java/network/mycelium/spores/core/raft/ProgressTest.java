@@ -3,6 +3,7 @@ package network.mycelium.spores.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.mycelium.spores.core.raft.Progress.State;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,13 @@ package network.mycelium.spores.core.raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import network.mycelium.spores.core.raft.Entry.Kind;
+import network.mycelium.spores.core.raft.log.DurableState;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.JournalRecord;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message;
 
 /// One node whose neighbours and disk are played by the test.
 final class Recorder implements Raft.Output {

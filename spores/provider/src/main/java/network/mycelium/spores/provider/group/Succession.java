@@ -5,7 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.spores.core.raft.DurableState;
+import network.mycelium.spores.core.raft.log.DurableState;
 import network.mycelium.spores.provider.group.GroupLogs.Journal;
 import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;

@@ -21,8 +21,8 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.spores.core.raft.Message;
-import network.mycelium.spores.core.raft.MessageCodec;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.MessageCodec;
 
 /// The other members of a group: one stream to each, opened when there is something to say, and one from each.
 ///

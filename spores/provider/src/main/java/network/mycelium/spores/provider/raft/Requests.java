@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import network.mycelium.spores.core.raft.Answer.Accepted;
-import network.mycelium.spores.core.raft.Entry;
+import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Store;
 

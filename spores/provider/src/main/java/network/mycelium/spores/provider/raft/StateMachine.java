@@ -1,7 +1,7 @@
 package network.mycelium.spores.provider.raft;
 
-import network.mycelium.spores.core.raft.Entry;
-import network.mycelium.spores.core.raft.Snapshot;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.StoreCodec;

@@ -16,12 +16,12 @@ import network.mycelium.simulation.history.Linearizability;
 import network.mycelium.simulation.history.Operation;
 import network.mycelium.simulation.history.Operation.Kind;
 import network.mycelium.simulation.history.Operation.Outcome;
-import network.mycelium.spores.core.raft.Message;
-import network.mycelium.spores.core.raft.Message.Append;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.RaftConfig;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 
 /// A group of nodes with clients that read, write and compare-and-set. All checkers are always on.
 ///

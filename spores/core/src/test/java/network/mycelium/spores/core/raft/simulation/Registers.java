@@ -10,7 +10,7 @@ import network.mycelium.spores.Transaction.Condition;
 import network.mycelium.spores.Transaction.Condition.HasValue;
 import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation.Put;
-import network.mycelium.spores.core.raft.Entry;
+import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.core.store.Store;

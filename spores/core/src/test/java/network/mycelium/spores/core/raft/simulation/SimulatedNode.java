@@ -12,13 +12,13 @@ import network.mycelium.simulation.Machine;
 import network.mycelium.simulation.history.Operation;
 import network.mycelium.simulation.history.Operation.Kind;
 import network.mycelium.spores.core.raft.Answer;
-import network.mycelium.spores.core.raft.DurableState;
-import network.mycelium.spores.core.raft.Entry;
-import network.mycelium.spores.core.raft.JournalRecord;
-import network.mycelium.spores.core.raft.Message;
 import network.mycelium.spores.core.raft.Raft;
-import network.mycelium.spores.core.raft.Snapshot;
+import network.mycelium.spores.core.raft.log.DurableState;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.JournalRecord;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message;
 
 /// A node of the simulation: the core, driven as a real node drives it.
 final class SimulatedNode implements Raft.Output {

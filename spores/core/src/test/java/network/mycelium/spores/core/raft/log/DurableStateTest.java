@@ -1,10 +1,10 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import network.mycelium.spores.core.raft.Entry.Kind;
-import network.mycelium.spores.core.raft.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 import java.util.zip.CRC32C;
 import network.mycelium.spores.core.raft.membership.Configuration;
@@ -15,7 +15,8 @@ public record Snapshot(long index, long term, Configuration configuration, byte[
         return new Snapshot(0, 0, configuration, new byte[0]);
     }
 
-    long checksum() {
+    /// The CRC-32C of the data.
+    public long checksum() {
         var crc = new CRC32C();
         crc.update(data);
         return crc.getValue();

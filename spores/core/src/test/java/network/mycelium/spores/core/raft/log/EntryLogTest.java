@@ -1,11 +1,11 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Random;
 import java.util.TreeMap;
-import network.mycelium.spores.core.raft.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;

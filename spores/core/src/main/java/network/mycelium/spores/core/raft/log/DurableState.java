@@ -1,7 +1,7 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 import java.util.List;
-import network.mycelium.spores.core.raft.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
 
 /// What a node knows when it starts.
 ///

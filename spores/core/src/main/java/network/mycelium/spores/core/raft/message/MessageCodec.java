@@ -1,17 +1,18 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.message;
 
 import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.spores.core.raft.Entry.Kind;
-import network.mycelium.spores.core.raft.Message.Append;
-import network.mycelium.spores.core.raft.Message.AppendResponse;
-import network.mycelium.spores.core.raft.Message.Heartbeat;
-import network.mycelium.spores.core.raft.Message.HeartbeatResponse;
-import network.mycelium.spores.core.raft.Message.SnapshotChunk;
-import network.mycelium.spores.core.raft.Message.SnapshotResponse;
-import network.mycelium.spores.core.raft.Message.TimeoutNow;
-import network.mycelium.spores.core.raft.Message.VoteRequest;
-import network.mycelium.spores.core.raft.Message.VoteResponse;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.AppendResponse;
+import network.mycelium.spores.core.raft.message.Message.Heartbeat;
+import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
+import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
+import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
+import network.mycelium.spores.core.raft.message.Message.VoteRequest;
+import network.mycelium.spores.core.raft.message.Message.VoteResponse;
 import network.mycelium.spores.core.wire.Fields;
 
 /// Messages as bytes: `raft.proto`.

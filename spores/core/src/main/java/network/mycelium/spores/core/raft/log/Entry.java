@@ -1,4 +1,4 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 /// A line of the log: the same on every node once it is committed.
 ///
@@ -19,7 +19,8 @@ public record Entry(long index, long term, Kind kind, byte[] data) implements Jo
         LEADER
     }
 
-    int size() {
+    /// The approximate bytes that the entry takes in memory.
+    public int size() {
         return OVERHEAD + data.length;
     }
 }

@@ -1,4 +1,4 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +11,8 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
-import network.mycelium.spores.core.raft.Entry.Kind;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,14 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.message;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.spores.core.raft.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.JournalRecord;
+import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.wire.Fields;
 

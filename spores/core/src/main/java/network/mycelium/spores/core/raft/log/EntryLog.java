@@ -1,52 +1,52 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// The entries that a node holds, without a gap, and the term of the one before them.
-final class EntryLog {
+public final class EntryLog {
     private final List<Entry> entries = new ArrayList<>();
     private long beforeIndex;
     private long beforeTerm;
     private long bytes;
 
-    EntryLog(Snapshot snapshot) {
+    public EntryLog(Snapshot snapshot) {
         restore(snapshot);
     }
 
-    long first() {
+    public long first() {
         return beforeIndex + 1;
     }
 
-    long last() {
+    public long last() {
         return beforeIndex + entries.size();
     }
 
-    long lastTerm() {
+    public long lastTerm() {
         return term(last());
     }
 
     /// What the entries take in memory, about.
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
     /// @return -1 if the entry is not known, or not any more
-    long term(long index) {
+    public long term(long index) {
         if (index == beforeIndex) {
             return beforeTerm;
         }
         return index < beforeIndex || index > last() ? -1 : get(index).term();
     }
 
-    Entry get(long index) {
+    public Entry get(long index) {
         return entries.get((int) (index - first()));
     }
 
     /// Adds an entry at the end, or in place of another one of its index, which goes with all that follow it.
     ///
     /// @return whether it was not there yet
-    boolean put(Entry entry) {
+    public boolean put(Entry entry) {
         if (entry.index() <= beforeIndex || term(entry.index()) == entry.term()) {
             return false;
         }
@@ -63,7 +63,7 @@ final class EntryLog {
     }
 
     /// Entries from an index on: at least one if there is one, and no more than so many bytes.
-    List<Entry> from(long index, int most) {
+    public List<Entry> from(long index, int most) {
         long size = 0;
         int start = (int) (index - first());
         int end = start;
@@ -74,13 +74,13 @@ final class EntryLog {
     }
 
     /// The entries from one index to another, both included.
-    List<Entry> range(long from, long to) {
+    public List<Entry> range(long from, long to) {
         return List.copyOf(entries.subList((int) (from - first()), (int) (to + 1 - first())));
     }
 
     /// The last index up to a given one at which the term is not above a given one. Where two logs differ there, they
     /// may agree here (thesis, section 3.5).
-    long agreement(long index, long term) {
+    public long agreement(long index, long term) {
         long at = Math.min(index, last());
         while (at > beforeIndex && term(at) > term) {
             at--;
@@ -89,7 +89,7 @@ final class EntryLog {
     }
 
     /// Drops entries from the front.
-    void dropUpTo(long index) {
+    public void dropUpTo(long index) {
         if (index <= beforeIndex) {
             return;
         }
@@ -103,7 +103,7 @@ final class EntryLog {
     }
 
     /// Drops entries from the front, up to an index at most, until the log takes no more than so many bytes.
-    void shrink(long most, long index) {
+    public void shrink(long most, long index) {
         long last = beforeIndex;
         for (long left = bytes; left > most && last < index; ) {
             left -= get(++last).size();
@@ -112,7 +112,7 @@ final class EntryLog {
     }
 
     /// Begins after a snapshot. What follows it stays if the entry of the snapshot is here.
-    void restore(Snapshot snapshot) {
+    public void restore(Snapshot snapshot) {
         if (term(snapshot.index()) == snapshot.term()) {
             dropUpTo(snapshot.index());
             return;

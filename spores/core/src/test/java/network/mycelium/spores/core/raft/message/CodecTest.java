@@ -1,4 +1,4 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import network.mycelium.spores.core.raft.Entry.Kind;
-import network.mycelium.spores.core.raft.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.Entry;
+import network.mycelium.spores.core.raft.log.Entry.Kind;
+import network.mycelium.spores.core.raft.log.JournalRecord;
+import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
+import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package network.mycelium.spores.core.raft;
+package network.mycelium.spores.core.raft.log;
 
 /// What a node writes to its disk. The records in their order are its state: [DurableState#replay].
 public sealed interface JournalRecord permits Entry, Snapshot, JournalRecord.Ballot {
