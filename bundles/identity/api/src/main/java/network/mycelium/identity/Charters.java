@@ -7,7 +7,7 @@ import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Who may speak for the network: a chain of charters, each signed by enough of those whom the one before names. A
-/// service while the node belongs to a network; safe from any thread.
+/// service while the node belongs to a network. Thread-safe.
 ///
 /// A recovery code is given as its words, divided by spaces; it is used and forgotten.
 @ProviderType
@@ -25,7 +25,7 @@ public interface Charters {
     /// @param hash 64 hexadecimal digits
     /// @param recovery keys that sign charters alone, off the machines
     /// @param threshold how many operators and recovery keys together must sign the next one
-    /// @param roots lists of statements that stand, whoever signed them
+    /// @param roots lists of statements that stay in effect regardless of their signers
     /// @param floor statements made under earlier charters stand by a list alone
     record Charter(
             int version,

@@ -7,8 +7,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Who is let in and who is cut off by a decision of whoever the charter names for that: one operator, several, or the
-/// validators. A service while the node belongs to a network; safe from any thread.
+/// Admits and excludes members by a decision. The charter defines who decides: one operator, several, or the
+/// validators. This service exists while the node belongs to a network. Thread-safe.
 ///
 /// What is said here may wait for others: see [Statements#waits].
 @ProviderType

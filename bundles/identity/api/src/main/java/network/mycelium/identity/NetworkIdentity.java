@@ -14,7 +14,7 @@ import network.mycelium.node.command.ServiceMissingException;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// This node's place in a network. While it has one, every connection proves that both ends are members before
-/// anything else happens on it. A service; safe from any thread.
+/// anything else happens on it. A service. Thread-safe.
 @ProviderType
 public interface NetworkIdentity {
     /// Empty while this node belongs to none.
@@ -22,8 +22,8 @@ public interface NetworkIdentity {
 
     /// A network that was just made.
     ///
-    /// @param codes recovery codes, told once: whoever has two of this node and these decides who speaks for the
-    ///     network
+    /// @param codes recovery codes, returned only once. Any two of this node's key and these codes control the
+    ///     charter
     record Founding(Network network, List<String> codes) {}
 
     /// Makes a network with this node as its founder and first operator.
@@ -107,7 +107,7 @@ public interface NetworkIdentity {
     /// @param uses how many nodes may join by the ticket
     record Invitation(Access access, List<String> roles, Map<String, String> labels, int uses, Duration life) {}
 
-    /// Makes a ticket that is shown to this node by whoever joins.
+    /// Creates a ticket that a joining node presents to this node.
     String invite(Invitation invitation) throws IdentityException;
 
     /// Joins the network that a ticket is for, by the node that made it.
@@ -240,8 +240,8 @@ public interface NetworkIdentity {
 
     /// Something that was done.
     ///
-    /// @param actor who did it, as this node knows him; empty for the node itself
-    /// @param fingerprint of the key by which he was known; empty if by none
+    /// @param actor the name under which this node knows the caller; empty for the node itself
+    /// @param fingerprint of the key that authenticated the caller; empty if there was none
     /// @param action in a word
     /// @param outcome how it ended, such as `done`, `refused` or an exit code
     record Deed(String actor, String fingerprint, String action, String details, String outcome) {}

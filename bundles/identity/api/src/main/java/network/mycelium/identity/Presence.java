@@ -7,7 +7,7 @@ import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Which members live, and what each tells all others of itself. Neighbours watch each other, and most of those who
-/// watch a member decide. A service while the node belongs to a network; safe from any thread.
+/// watch a member decide. A service while the node belongs to a network. Thread-safe.
 @ProviderType
 public interface Presence {
     /// The longest report.
@@ -40,7 +40,7 @@ public interface Presence {
     /// Those that are alive, in the order of the peer ids.
     List<Present> present();
 
-    /// Of whoever belongs to the network; dead for all others.
+    /// The state of a member. Any other peer is reported as dead.
     State state(PeerId peer);
 
     /// By how much this node's clock is ahead of the median of those of its neighbours; less than zero if it is behind,

@@ -6,16 +6,16 @@ import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// What the validators of a network need to decide what its charter leaves to their quorum: documents to the byte, as
-/// all of them sign them. For whoever brings their decisions about; all others use [Statements]. A service while the
-/// node belongs to a network; safe from any thread.
+/// Gives a consensus engine the exact bytes of the statements that the charter leaves to the validators, because all
+/// validators must sign the same document. Other callers use [Statements]. This service exists while the node belongs
+/// to a network. Thread-safe.
 @ProviderType
 public interface Quorum {
     /// The time of one set of validators.
     ///
     /// @param charter hash of the charter that named them: 64 hexadecimal digits
     /// @param validators in the order of the charter
-    /// @param follows whether there were validators before them, with whose state they go on
+    /// @param follows whether they continue from the state of earlier validators
     record Epoch(String charter, List<PeerId> validators, boolean follows) {}
 
     /// All that there were, the latest last.

@@ -3,8 +3,8 @@ package network.mycelium.identity;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/// Has the validators vote on what the charter leaves to them, in one order for all. Whoever can do that registers this
-/// service; without one the validators' people sign by hand, each for himself. Safe from any thread.
+/// Runs the validators' votes on the statements that the charter leaves to them, in one order for all. A consensus
+/// engine registers this service. Without one, each validator's administrator signs manually. Thread-safe.
 @ConsumerType
 public interface QuorumEngine {
     /// Puts a statement to the vote, in the name of this node, which need not be a validator.

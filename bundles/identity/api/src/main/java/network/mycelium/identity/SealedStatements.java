@@ -8,10 +8,10 @@ import java.util.function.BiConsumer;
 import network.mycelium.node.command.Access;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Statements whose content some members can read and nobody else, such as passwords. All members hold them, as any
-/// statement; the key to the content is encrypted for each reader by its own key. Whoever became a reader later, or was
-/// given another key, gets it from any reader that lives. A service while the node belongs to a network; safe from any
-/// thread.
+/// Statements whose content only some members can read, such as passwords. All members store them, like any statement.
+/// The content key is encrypted for each reader with that reader's key. A member that becomes a reader later, or
+/// changes its key, fetches the content key from any live reader. This service exists while the node belongs to a
+/// network. Thread-safe.
 @ProviderType
 public interface SealedStatements {
     /// Of secrets: what is sealed under it is never shown.
@@ -49,7 +49,7 @@ public interface SealedStatements {
     /// @throws IdentityException INVALID if it is too long, DENIED if this node may not say that
     Statement publish(String kind, String key, byte[] content, Readers readers) throws IdentityException;
 
-    /// Takes it back. Whoever read it may know it still.
+    /// Withdraws the statement. Its former readers may still know the content.
     Statement withdraw(String kind, String key) throws IdentityException;
 
     /// What holds now, in the order of the keys, without what was withdrawn.

@@ -10,10 +10,10 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// The network's seed spores: signed documents in files and on web servers, by which newcomers and members that
-/// were cut off find the others, and which decide what part of the network goes on after a split. A service
-/// while the node belongs to a network; safe from any thread. Reading and writing block for 15 seconds at most,
-/// and for as long again each time that somebody else wrote meanwhile.
+/// The network's seed spores: signed documents in files and on web servers. New and disconnected members use them to
+/// find the others, and they decide which partition continues after a split. This service exists while the node belongs
+/// to a network. Thread-safe. A read or write blocks for at most 15 seconds, and for as long again after each
+/// concurrent write.
 @ProviderType
 public interface SeedSpores {
     /// Members that one names at most.
@@ -24,7 +24,7 @@ public interface SeedSpores {
 
     /// What members write.
     ///
-    /// @param epoch how often the right to go on after a split was given away
+    /// @param epoch how often the right to continue after a split was granted
     /// @param holder the member that got it last, for its part of the network; empty while the epoch is 0
     record Content(List<Whereabouts> backbone, long epoch, Optional<PeerId> holder) {}
 
@@ -49,8 +49,8 @@ public interface SeedSpores {
     ///     node saw, or another network's
     Optional<SeedSpore> read(URI place) throws IdentityException;
 
-    /// Writes the next version in place of the one that is there, unless somebody else was faster: then it asks
-    /// anew what to write. Where the epoch changes, the place must be one that lets one writer of several win.
+    /// Replaces the stored version with the next one. After a concurrent write, it asks the caller again what to
+    /// write. A change of the epoch requires a location where only one of several writers can win.
     ///
     /// @param authorization for a web server, the value of that header; empty for none
     /// @param change from the newest that is known to the next; empty to leave it. A place that lacks the newest
@@ -60,7 +60,7 @@ public interface SeedSpores {
     Optional<SeedSpore> write(URI place, String authorization, Function<Optional<SeedSpore>, Optional<Content>> change)
             throws IdentityException;
 
-    /// Puts a ticket beside the document, so that whoever reads it can join; in place of one that is there.
+    /// Stores a ticket beside the document, so that any reader can join. It replaces an existing ticket.
     void offer(URI place, String authorization, String ticket) throws IdentityException;
 
     /// Whether all nodes find one and the same text there, so that it can decide after a split: on a web server, or in
@@ -70,13 +70,12 @@ public interface SeedSpores {
         return !"file".equals(place.getScheme()) || "shared".equals(place.getQuery());
     }
 
-    /// Says of a file or folder that it is the same one for all nodes, as on a file server:
-    /// `file:/srv/home.spore?shared`.
+    /// Marks a file or directory as shared by all nodes, as on a file server: `file:/srv/home.spore?shared`.
     static URI shared(URI place) {
         return isShared(place) ? place : URI.create(place + "?shared");
     }
 
-    /// A place as people write it: a URL, or the name of a file or folder of this machine.
+    /// Parses a location as users write it: a URL, or the path of a file or directory on this host.
     ///
     /// @throws IllegalArgumentException if it is neither
     static URI place(String text) {

@@ -18,7 +18,7 @@ public record Statement(
     /// The end of what has none.
     public static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
-    /// Whether another one is the same document, whoever has signed it meanwhile.
+    /// Whether the other statement is the same document, regardless of its signatures.
     public boolean isSame(Statement other) {
         return kind.equals(other.kind)
                 && key.equals(other.key)

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// What has been signed for the whole network. Every member holds all of it, and keeps it over a restart; what is new
 /// spreads by gossip, and whatever somebody missed by comparison with each peer it connects to. A service while the
-/// node belongs to a network; safe from any thread.
+/// node belongs to a network. Thread-safe.
 @ProviderType
 public interface Statements {
     /// Says something in this node's name. Where the charter asks for more signatures, it is a proposal until
@@ -22,8 +22,9 @@ public interface Statements {
     /// @throws IdentityException DENIED if this node may not say that
     Statement publish(String kind, String key, byte[] body, Duration life) throws IdentityException;
 
-    /// As [#publish], in place of what the caller read and of nothing else: nobody undoes a change that he never saw.
-    /// Of two nodes that do so in the same moment one is outranked a moment later, by the same number.
+    /// Like [#publish], but replaces only the statement that the caller read, so that no unseen change is undone.
+    /// If two nodes do this concurrently, both use the same sequence number and one is outranked shortly
+    /// afterwards.
     ///
     /// @param read what held about that; empty: nothing
     /// @throws IdentityException CHANGED if something else holds now
@@ -35,8 +36,8 @@ public interface Statements {
     /// @throws IdentityException NOT_FOUND or DENIED
     Statement approve(String kind, String key) throws IdentityException;
 
-    /// Stands by what others said, whether it holds or fell ([#fallen]): adds this node's signature, or says the same
-    /// anew where that would not count.
+    /// Endorses another operator's statement, whether it is in effect or invalidated ([#fallen]). It adds this
+    /// node's signature, or publishes the content again if that signature would not count.
     ///
     /// @throws IdentityException NOT_FOUND or DENIED
     Statement endorse(String kind, String key) throws IdentityException;

@@ -1,6 +1,6 @@
-/// Which network this node belongs to ([NetworkIdentity]), what its members have signed for all of it
-/// ([Statements]) or for some of them alone ([SealedStatements]), and who may ([Charters]). What whoever has the
-/// validators decide needs is [Quorum].
+/// The network that this node belongs to ([NetworkIdentity]), the statements that members have signed for all members
+/// ([Statements]) or for some ([SealedStatements]), and who may sign them ([Charters]). A consensus engine uses
+/// [Quorum].
 @Export
 @Version("3.8.0")
 package network.mycelium.identity;

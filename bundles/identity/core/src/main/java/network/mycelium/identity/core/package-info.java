@@ -15,9 +15,9 @@
 /// 12. Quotas go by signer, and the lowest register hashes count, so that nobody's flood takes another's place.
 /// 13. Two nodes compare tips, then paths, then sets by hash; charters come first.
 ///
-/// Invariants: the same set and pin give the same holding in any order; no clock admits, revokes or orders anything
-/// (but
-/// what is said once, which time ends); memory is bounded whoever sends; no signature is checked that could not count.
+/// Invariants: the same documents and pin give the same state in any order. No clock admits, revokes or orders
+/// anything, except that one-time statements expire. Memory is bounded for any input. No signature is checked that
+/// could not count.
 ///
 /// Where it departs from what was first written, and why: `docs/adr/0015-authority-is-a-chain-of-charters.md`. The
 /// bytes:

@@ -216,7 +216,7 @@ final class Membership implements AutoCloseable {
         roster.prune();
     }
 
-    /// Whoever is no member any more is disconnected, and keys that ended are remembered.
+    /// Disconnects former members, and records the keys that were replaced.
     private void changed() {
         presence.membersChanged();
         renewal.changed();
@@ -342,7 +342,7 @@ final class Membership implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
-        // Its streams last as long as connections: whoever takes the protocol back would wait for them.
+        // First, because its streams last as long as their connections, and unregistering would wait for them.
         presence.close();
         for (AutoCloseable offer : offers.reversed()) {
             try {

@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class Amendment {
     private Amendment() {}
 
-    /// Why it cannot follow the parent, whoever signs it.
+    /// Why the charter cannot follow the parent, regardless of its signatures.
     public static Optional<String> objection(
             Document<Charter> next, Document<Charter> parent, Document<Genesis> genesis) {
         Charter child = next.content();

@@ -24,7 +24,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param threshold keyholders that must sign the next charter
 /// @param validators none, or 4 to 95
 /// @param validatorsSince the version that named this set
-/// @param roots hashes of lists of statements that stand, whoever signed them: see [RootList]
+/// @param roots hashes of lists of statements that stay in effect regardless of their signers: see [RootList]
 /// @param floor statements made under earlier versions count by a root alone
 public record Charter(
         Optional<Hash> network,

@@ -2,7 +2,7 @@ package network.mycelium.identity.core.document;
 
 import network.mycelium.identity.core.wire.Hash;
 
-/// A document with the exact bytes that it came in, which are never written anew. Equal by its hash.
+/// A document with the exact bytes that were received. They are never encoded again. Equality is by hash.
 ///
 /// @param bytes not copied; not to be changed
 public record Document<T>(T content, byte[] bytes, Hash hash) {

@@ -10,7 +10,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 ///
 /// @param created in milliseconds
 /// @param charter version 0 of the charter, by its exact bytes
-/// @param nonce 16 to 64 bytes by chance, so that no two networks are the same
+/// @param nonce 16 to 64 random bytes, so that no two networks are the same
 public record Genesis(String name, long created, Document<Charter> charter, byte[] nonce) {
     /// The format that this code reads.
     public static final int FORMAT = 2;

@@ -9,9 +9,8 @@ import java.util.TreeSet;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 
-/// The statements that stand by a root of a charter, whoever signed them: their hashes, sorted, one after the other.
-/// Its
-/// SHA-256 is the root. An empty list is one, too.
+/// The statements that a root of a charter keeps in effect regardless of their signers, as their sorted and
+/// concatenated hashes. The list's SHA-256 is the root. A list may be empty.
 ///
 /// @param statements sorted, each once
 public record RootList(List<Hash> statements) {

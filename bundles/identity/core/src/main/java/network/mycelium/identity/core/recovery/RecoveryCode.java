@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import network.mycelium.identity.core.wire.Hash;
 
-/// A recovery code: 24 words of BIP-39's English list, which are 256 bits of chance and a checksum of 8 bits. Keep it
-/// secret: whoever has it signs charters by it.
+/// A recovery code: 24 words of BIP-39's English list, which encode 256 random bits and a checksum of 8 bits. It is a
+/// secret, because anyone who has it can sign charters.
 ///
-/// The key's Ed25519 seed is SHA-256 of `mycelium-recovery-key`, a zero byte and the 256 bits. BIP-39's own way from
-/// words to a seed is for wallets, costs 2,048 rounds for nothing where all 256 bits are by chance, and would make one
-/// code open both.
+/// The key's Ed25519 seed is SHA-256 of `mycelium-recovery-key`, a zero byte and the 256 bits. BIP-39's own derivation
+/// is for wallets: its 2,048 rounds add nothing to 256 random bits, and one code would open both a wallet and a
+/// network.
 public final class RecoveryCode {
     public static final int WORDS = 24;
     /// Bytes of chance.
@@ -32,7 +32,7 @@ public final class RecoveryCode {
         this.entropy = entropy;
     }
 
-    /// @param entropy 32 bytes by chance
+    /// @param entropy 32 random bytes
     public static RecoveryCode of(byte[] entropy) {
         if (entropy.length != ENTROPY) {
             throw new IllegalArgumentException("A recovery code has 32 bytes of chance, not " + entropy.length);

@@ -12,13 +12,13 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
-/// The way into a network, and which part of it goes on after a split: `SeedSpore` of `seed.proto`.
+/// The addresses of a network, and which partition continues after a split: `SeedSpore` of `seed.proto`.
 ///
 /// @param network see [#tag]
 /// @param version 1 to 2^32−1
 /// @param made in milliseconds; shown, never judged
 /// @param charter what its writer followed
-/// @param epoch how often the right to go on was given away, up to 2^32−1
+/// @param epoch how often the right to continue was granted, up to 2^32−1
 /// @param holder who got it last; there if the epoch is not 0
 public record SeedDocument(
         Hash network,

@@ -12,7 +12,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// Where a network keeps its seed spores: `SeedPlaces` of `seed.proto`.
 ///
-/// @param places the first one that all nodes share decides who goes on after a split
+/// @param places the first one that all nodes share decides which partition continues after a split
 public record SeedPlaces(List<URI> places) {
     /// Of the statement that says it.
     public static final String KIND = "seed-spore";

@@ -10,7 +10,7 @@ import network.mycelium.identity.core.wire.MalformedDocument;
 /// pasted and mailed, and what is not understood does no harm.
 ///
 /// @param envelope the signed document; not copied
-/// @param ticket lets whoever reads it join; signed by itself
+/// @param ticket lets any reader join; it has its own signature
 public record SeedText(Optional<byte[]> envelope, Optional<String> ticket) {
     /// In characters.
     public static final int MAX_SIZE = 64 << 10;

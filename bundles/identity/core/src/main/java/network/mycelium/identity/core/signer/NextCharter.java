@@ -95,7 +95,7 @@ public final class NextCharter {
         return keyholders(operators, recovery);
     }
 
-    /// Takes an operator out. What he alone signed falls unless it is listed: see [#standing].
+    /// Removes an operator. Statements that no other operator signed are invalidated unless listed: see [#standing].
     public NextCharter remove(String name) {
         List<Operator> operators = new ArrayList<>(draft.operators());
         if (!operators.removeIf(operator -> operator.name().equals(name))) {
@@ -270,8 +270,8 @@ public final class NextCharter {
                 .toList();
     }
 
-    /// Lists statements by one more root, whoever signed them. Where the places for roots are used up, all lists become
-    /// one.
+    /// Adds a root that lists these statements, regardless of their signers. If the charter has the maximum number
+    /// of roots, all lists are merged into one.
     ///
     /// @param statements hashes of documents that are kept here
     public NextCharter standing(Set<Hash> statements) {

@@ -72,7 +72,7 @@ public final class SignerChecks {
         return why;
     }
 
-    /// Whoever signs a list vouches for each statement in it.
+    /// The signer of a list vouches for each statement in it.
     private List<String> leaves(Charter charter, Collection<RootList> lists) {
         List<String> why = new ArrayList<>();
         for (Hash root : charter.roots()) {

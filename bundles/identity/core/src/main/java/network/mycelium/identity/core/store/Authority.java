@@ -131,7 +131,7 @@ final class Authority {
         return rule(entry.register()).quorum() ? entry.validators.size() : entry.operators.size();
     }
 
-    /// Works out anew what supports a statement.
+    /// Recomputes which signatures and roots support a statement.
     void support(Entry entry, Compactions compactions) {
         Statement statement = entry.statement();
         Set<Key> operators = new HashSet<>();

@@ -34,7 +34,7 @@ public final class DocumentStore {
     private final Kept kept;
     private final Verifier verifier;
     private final Intake intake;
-    /// What is kept, by digest; null where that is to be worked out anew. Nodes ask for it every few seconds.
+    /// The stored documents by digest, or null if they must be recomputed. Peers request them every few seconds.
     private Map<Hash, Item> sets;
 
     /// @param genesis the network's

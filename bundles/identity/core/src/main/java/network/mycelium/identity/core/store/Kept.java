@@ -27,7 +27,7 @@ final class Kept {
     Optional<Alarm> unknownFormat = Optional.empty();
     /// The latest end among what was said once and is forgotten, in milliseconds.
     long onceForgotten;
-    /// Registers that may hold something else since somebody asked; all of them if everything was worked out anew.
+    /// Registers that may have changed since the last query. After a rebuild, all registers count as changed.
     private final Set<Register> changed = new HashSet<>();
 
     private boolean allChanged = true;

@@ -84,8 +84,8 @@ final class MemberBook {
         return ids == null ? Optional.empty() : member(ids.first());
     }
 
-    /// Whether a rotation would be kept, were it signed: it goes on from a key of a kept certificate, and is no more
-    /// than a second proof.
+    /// Whether a signed rotation would be stored: it starts from a key of a stored certificate, and is at most the
+    /// second proof for that key.
     boolean wants(Rotation rotation) {
         Hash hash = Hash.sha256(rotation.toBytes());
         return certificates(rotation.member())
@@ -136,7 +136,7 @@ final class MemberBook {
         return new Keys(keys, false);
     }
 
-    /// Works a member out anew: after a change of its certificates, renewals or rotations.
+    /// Recomputes a member after a change of its certificates, renewals or rotations.
     void refresh(String id) {
         forgetSteps(id);
         MemberState before = members.remove(id);

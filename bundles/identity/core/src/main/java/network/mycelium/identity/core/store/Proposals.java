@@ -13,8 +13,8 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.wire.Key;
 
-/// The statements that have not enough signatures. Each counting signer has places of his own, so that nobody can take
-/// those of another.
+/// The statements that lack signatures. Each signer that counts has its own slots, so that no signer can displace
+/// another's proposals.
 final class Proposals {
     private final Map<Key, Set<Entry>> bySigner = new HashMap<>();
     private final Comparator<Entry> priority;

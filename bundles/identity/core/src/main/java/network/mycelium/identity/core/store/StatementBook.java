@@ -25,7 +25,7 @@ import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
-/// The statements that are kept, by register. After each change only the registers that it touches are worked out anew.
+/// The stored statements, by register. A change recomputes only the registers that it touches.
 final class StatementBook {
     /// What is kept of one register.
     private static final class Shelf {

@@ -14,7 +14,7 @@ final class Health {
         since = now;
     }
 
-    /// By how much patience is longer: 1 to 3.
+    /// The factor by which timeouts are extended: 1 to 3.
     int factor(long now) {
         while (score > 0 && now - since >= BETTER_AFTER) {
             score--;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Version;
 
-/// What this node says of itself, and when it says it anew: because that changed, or because it is missed.
+/// The state that this node announces. It is announced again when it changes, or when this node is suspected.
 final class LocalMemberState {
     /// What changes at once is told together.
     private static final long SAY_AGAIN = 200;

@@ -17,7 +17,7 @@ import network.mycelium.identity.core.swim.message.Suspicion;
 final class News {
     /// Bytes of reports in one message, about.
     private static final int FULL = 64 * 1024;
-    /// Every so manieth sign of life says what the sender knows.
+    /// One in this many heartbeats carries a checksum of the sender's state.
     private static final int SUM_EVERY = 5;
 
     private final long self;
@@ -173,7 +173,7 @@ final class News {
         return all.subList(Math.min(from, all.size()), Math.min(from + Message.MAX_NEWS, all.size()));
     }
 
-    /// Sends what there is to tell, and signs of life to those who had none for a while.
+    /// Sends pending updates, and heartbeats to the neighbours that have received nothing for a while.
     void flush(long now, long beat) {
         reports.late(now).forEach((source, places) -> {
             if (neighbours.get(source) != null && neighbours.get(source).linked) {

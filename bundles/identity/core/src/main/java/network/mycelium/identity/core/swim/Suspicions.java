@@ -182,7 +182,7 @@ final class Suspicions {
         return before;
     }
 
-    /// While this node stood still nobody could be heard.
+    /// Discounts a pause of this node, during which it could receive nothing.
     void excuse(long millis) {
         cases.values().stream().filter(one -> !one.dead).forEach(one -> one.since += millis);
     }

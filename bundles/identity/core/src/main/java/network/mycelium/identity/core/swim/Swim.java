@@ -14,7 +14,7 @@ public final class Swim {
     /// The longest report.
     public static final int MAX_REPORT = Alive.MAX_REPORT;
 
-    /// More than a turn of the garbage collector, less than anybody's patience.
+    /// Longer than a garbage collection, and shorter than any timeout.
     private static final long LATE = 1000;
 
     /// How often it is looked who is silent, if there is nothing to tell.
@@ -77,7 +77,7 @@ public final class Swim {
         }
     }
 
-    /// A link with a member is there, or there anew.
+    /// A link to a member was opened or reopened.
     public void linked(long place, long now) {
         awake(now);
         Neighbour one = neighbours.link(place, now);
@@ -183,7 +183,7 @@ public final class Swim {
         }
     }
 
-    /// Who stood still takes no silence for anybody's but its own.
+    /// After a pause, this node does not count the silence against other members.
     private void awake(long now) {
         long late = now - lastTick - timing.tick();
         if (late >= LATE) {
@@ -205,7 +205,7 @@ public final class Swim {
         return one == null || !one.linked ? 0 : Math.max(0, now - one.heard);
     }
 
-    /// Whoever this node hears lives. Who hears nobody at all knows of nobody.
+    /// A member that this node receives messages from is alive. If it receives none at all, it can judge no member.
     public MemberState state(long place, long now) {
         if (members.get(place).isEmpty()) {
             return MemberState.DEAD;

@@ -3,7 +3,7 @@ package network.mycelium.identity.core.swim;
 /// All times in milliseconds.
 ///
 /// @param tick how often [Swim#tick] is called
-/// @param beat from one sign of life to the next, to who watches
+/// @param beat the interval between two heartbeats to a watcher
 /// @param silence after which a member is missed
 /// @param alone how long its watchers keep to themselves that too few of them miss it
 /// @param release from being suspected to the end of any fence that it may have

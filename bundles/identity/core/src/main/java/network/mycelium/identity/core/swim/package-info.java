@@ -1,9 +1,9 @@
-/// Who lives, by SWIM (Das, Gupta, Motivala, 2002) with Lifeguard (Dadgar, Phillips, Currey, 2017), as a pure state
-/// machine: clock, signatures and network are handed in.
+/// Failure detection by SWIM (Das, Gupta, Motivala, 2002) with Lifeguard (Dadgar, Phillips, Currey, 2017), as a pure
+/// state machine: the caller supplies the clock, signatures and network.
 ///
 /// The protocol:
 /// 1. Members stand on a ring, by a hash of their ids. The five before and the five after one watch it, and it them.
-/// 2. Who watches keeps a link. Each side gives a sign of life a second; every message is one.
+/// 2. A watcher keeps a link. Each side sends one heartbeat a second; every message counts as one.
 /// 3. After two seconds of silence a watcher asks the member, and three others who watch it and are linked here.
 /// 4. After three, or when the link broke and a dial is refused, it signs that it misses the member's last word.
 /// 5. Watchers gather these confirmations among themselves. When most agree, all members are told: it is suspected.
@@ -12,11 +12,11 @@
 /// 8. A word is signed and names the hash of what the member tells of itself; who lacks that asks for it.
 /// 9. News goes to each neighbour once: those on the ring, and three far ones by rendezvous hashing.
 /// 10. Now and then neighbours compare a sum over all they know; if it differs, sums of 64 parts, then versions.
-/// 11. Who stood still, or was suspected, doubts itself for a while: its patience is two or three times as long.
+/// 11. A node that was paused or suspected doubles or triples its timeouts for a while.
 ///
-/// Invariants: of a member the newest word counts, whatever the order of arrival; nobody speaks for another; fewer than
-/// half of a member's watchers never make it suspected, and never dead if it answers; a word that was outlived revives
-/// nobody; memory and checked signatures are bounded whoever sends.
+/// Invariants: a member's newest announcement counts, whatever the order of arrival. No member announces for another.
+/// Fewer than half of a member's watchers never make it suspected, and never dead if it responds. An outdated
+/// announcement revives no member. Memory and signature checks are bounded for any input.
 ///
 /// Where it departs from the papers: watchers are fixed and not drawn at random, so that links are kept and nobody
 /// dials

@@ -8,7 +8,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// Signs by the node's key, which only libp2p's bundle has. What is signed has the form of an envelope without a
 /// payload
-/// type (RFC 0002), of which the signature alone is kept. Safe from any thread.
+/// type (RFC 0002), of which the signature alone is kept. Thread-safe.
 public record NodeSignatures(Envelopes envelopes) implements SignatureCheck {
     private static final byte[] NO_TYPE = {};
 

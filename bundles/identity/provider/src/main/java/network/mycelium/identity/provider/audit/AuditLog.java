@@ -21,10 +21,10 @@ import network.mycelium.identity.NetworkIdentity.AuditEntry;
 import network.mycelium.identity.NetworkIdentity.Deed;
 import network.mycelium.identity.core.wire.Hash;
 
-/// What was done, a line each, divided by tabs: number, time, who, key, action, details, outcome and the hash over
-/// the line before and this one. Whoever changes or removes a line must change all after it, and does not get past
-/// the members that heard a later hash ([AuditHeads]). A file that is full becomes `.1`, that one `.2` and so on; the
-/// oldest goes. Safe from any thread.
+/// The audit log. Each line has these fields, separated by tabs: number, time, actor, key, action, details, outcome,
+/// and a hash over the previous line and this one. Changing or removing a line requires changing all later ones, which
+/// the members that received a later hash detect ([AuditHeads]). A full file becomes `.1`, that one `.2` and so on; the
+/// oldest is deleted. Thread-safe.
 public final class AuditLog {
     private static final Logger LOG = System.getLogger(AuditLog.class.getName());
     static final int MAX_FILE = 1 << 20;
@@ -34,7 +34,7 @@ public final class AuditLog {
 
     private static final Head NONE = new Head(0, "0".repeat(64));
     private static final int FIELDS = 8;
-    /// The first line of a file that goes on from another: number and hash of the entry before.
+    /// The first line of a file that continues another: the number and hash of the previous entry.
     private static final String CONTINUES = "continues";
 
     /// How many entries there are, and the hash of the last.
@@ -170,7 +170,7 @@ public final class AuditLog {
         }
     }
 
-    /// @return whether a file that goes on from another begins
+    /// @return whether a new file begins
     private boolean rotate() throws IOException {
         if (Files.exists(file)) {
             if (Files.size(file) < maxFile) {

@@ -43,7 +43,7 @@ import network.mycelium.identity.provider.statements.SigningPolicy;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.PeerId;
 
-/// Drafts charters, and signs those that an honest node signs. Safe from any thread; one signs at a time.
+/// Drafts charters, and signs those that an honest node signs. Thread-safe; one signs at a time.
 public final class CharterSigning {
     private static final int LEAST_PREFIX = 4;
 
@@ -136,7 +136,7 @@ public final class CharterSigning {
         };
     }
 
-    /// Validators who decide nothing any more go: whoever is named later begins anew.
+    /// Removes the validators if no rule requires them. Validators that are named later start with empty state.
     private static NextCharter decided(NextCharter after, Charter before, Change.Decide decide) {
         List<String> kinds = List.of(decide.kind().split(","));
         boolean othersAreQuorums =

@@ -32,7 +32,7 @@ import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.PeerId;
 
-/// Charters as this node shows, proposes and signs them. Safe from any thread.
+/// Charters as this node shows, proposes and signs them. Thread-safe.
 public final class NetworkCharters implements Charters {
     private static final Logger LOG = System.getLogger(NetworkCharters.class.getName());
     /// At the bound the oldest is forgotten; `network revoke` does what it would have done.
@@ -123,7 +123,7 @@ public final class NetworkCharters implements Charters {
         }
     }
 
-    /// Whoever was an operator may be an ordinary member, too, by a certificate that outlives the office.
+    /// A former operator may also have a member's certificate, which outlasts its entry in the charter.
     private void endCertificate(Change change) throws IdentityException {
         switch (change) {
             case Change.Remove(PeerId peer, var _, boolean stays) when !stays -> endCertificate(peer, Optional.empty());

@@ -16,8 +16,8 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// Whether who speaks for the network can go on doing so: alarms, keys that may be lost, recovery codes that nobody
-/// has looked for, and this node's clock.
+/// Checks that the operators can still control the network: alarms, how many keys may be lost, recovery codes that were
+/// not verified recently, and this node's clock.
 @Component
 public final class CharterCheck implements HealthCheck {
     /// How old the last sight of a recovery code may be.

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Register;
 
-/// Tells listeners what changed, on a thread of its own: whoever brings documents, gossip under its lock among them,
-/// never waits for a listener. Of a register that changed again meanwhile the last is told, so that no more can wait
-/// than there are registers. Safe from any thread.
+/// Notifies listeners of changes on its own thread, so that a caller, such as gossip under its lock, never waits for a
+/// listener. Only the latest change of each register is delivered, which limits the queue to the number of registers.
+/// Thread-safe.
 public final class Announcements {
     private static final Logger LOG = System.getLogger(Announcements.class.getName());
 

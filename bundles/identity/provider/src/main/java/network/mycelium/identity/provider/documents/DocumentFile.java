@@ -15,10 +15,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import network.mycelium.files.AtomicFiles;
 
-/// Documents on disk: each with its length and checksum, appended and forced before it is believed. A torn one at the
-/// end, from a power cut, is dropped, for nobody was told of it; so is a damaged one before, and those behind it are
-/// found by their checksums. A damaged file is set aside. It is written anew when half of it is dead. One thread at a
-/// time.
+/// A file of documents. Each has a length and a checksum, and is appended and synced before it is used. A torn document
+/// at the end is dropped, because it was never reported. A damaged one is dropped too, and later ones are found by
+/// their checksums. A damaged file is set aside. The file is rewritten when half of it is obsolete. Not thread-safe.
 public final class DocumentFile {
     private static final Logger LOG = System.getLogger(DocumentFile.class.getName());
     private static final int HEADER = 8;
@@ -106,7 +105,7 @@ public final class DocumentFile {
         }
     }
 
-    /// Whether it is time to write it anew.
+    /// Whether the file should be rewritten.
     boolean isStale() {
         return size > SMALL && size > 2 * sizeWhenFresh;
     }

@@ -19,8 +19,8 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
-/// Statements that held until a charter took their signers' word away, so that those who remain can say them anew.
-/// One thread at a time.
+/// Statements that were invalidated when a charter removed their signers. They are stored so that the remaining
+/// operators can publish them again. Not thread-safe.
 public final class FallenStatements {
     private static final Logger LOG = System.getLogger(FallenStatements.class.getName());
     /// A whole quota can fall at once. Above this the oldest go.

@@ -39,7 +39,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Topic;
 
 /// The documents of a network on this node: what holds is worked out by a [DocumentStore], and what it keeps lies
-/// in a [DocumentArchive], spreads on a topic and is told to listeners. Safe from any thread.
+/// in a [DocumentArchive], spreads on a topic and is told to listeners. Thread-safe.
 public final class NetworkDocuments {
     private static final Logger LOG = System.getLogger(NetworkDocuments.class.getName());
     /// How long one peer's documents are waited for while their signatures are checked.

@@ -10,7 +10,7 @@ import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 
 /// Signs documents with a node's key and checks the signatures of others, by the envelopes of libp2p: a signature
-/// of a document is that of an envelope whose payload is the document's hash. Safe from any thread.
+/// of a document is that of an envelope whose payload is the document's hash. Thread-safe.
 public final class NodeSigner {
     private final NodeSignatures signatures;
     private final Key key;

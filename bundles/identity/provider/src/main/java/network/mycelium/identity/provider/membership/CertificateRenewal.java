@@ -16,10 +16,10 @@ import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.support.loop.ControlLoop;
 
-/// Certificates are renewed before they expire, so that a network goes on for as long as an operator comes by
-/// every two months; one that expired is renewed, too. Each by one of the operators that are heard; if two believe
-/// that it is their turn, nothing is lost. It only prolongs: what a machine says by itself never restates what a
-/// human said. Whom a decision lets in is certified the same way, see [Admissions].
+/// Renews certificates before they expire, so that a network keeps working if an operator's node runs at least every
+/// two months. Expired certificates are renewed too. One of the reachable operators renews each certificate; it is
+/// harmless if two do. A renewal only extends the lifetime, so it never restates what an operator decided. Nodes that a
+/// decision admits are certified in the same way: see [Admissions].
 public final class CertificateRenewal implements AutoCloseable {
     private static final Logger LOG = System.getLogger(CertificateRenewal.class.getName());
     /// What must be left, or it is renewed.

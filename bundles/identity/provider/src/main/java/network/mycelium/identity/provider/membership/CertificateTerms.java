@@ -14,7 +14,7 @@ import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
 
-/// What a certificate gives to a member, whoever it is.
+/// The access, roles and labels that a certificate grants.
 public record CertificateTerms(Access access, List<String> roles, Map<String, String> labels) {
     static final CertificateTerms NONE = new CertificateTerms(Access.RESTRICTED, List.of(), Map.of());
     private static final int MAX = 64;

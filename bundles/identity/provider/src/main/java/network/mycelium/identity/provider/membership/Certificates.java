@@ -29,7 +29,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
 /// Makes certificates of members: what an operator's node says of who they are. A generation counts the human
-/// decisions about that, so each beats what a machine, or a thief, said before. Safe from any thread.
+/// decisions about that, so each beats what a machine, or a thief, said before. Thread-safe.
 public final class Certificates {
     public static final Duration LIFE = Duration.ofDays(90);
     /// The end of what is never over.
@@ -76,7 +76,7 @@ public final class Certificates {
         certify(peer.toString(), terms.certificate(1, Key.of(peer), name));
     }
 
-    /// Who joins anew shows a new key: one that was replaced or taken back may be a thief's.
+    /// A node that rejoins requires a new key, because a replaced or revoked key may be stolen.
     private void checkFresh(PeerId peer, Key key) throws IdentityException {
         boolean ended;
         synchronized (memory) {

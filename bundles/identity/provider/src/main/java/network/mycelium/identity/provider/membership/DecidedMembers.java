@@ -17,7 +17,7 @@ import network.mycelium.identity.provider.statements.StatementSigner;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
-/// Has members cut off and let in by statements that others may have to sign. Safe from any thread.
+/// Has members cut off and let in by statements that others may have to sign. Thread-safe.
 public final class DecidedMembers implements MemberDecisions {
     /// So long a node that was let in may take to come.
     private static final Duration ADMISSION_LIFE = Duration.ofDays(30);

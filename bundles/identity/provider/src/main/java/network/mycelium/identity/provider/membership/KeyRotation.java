@@ -44,7 +44,7 @@ public final class KeyRotation {
         List<byte[]> with(NodeSigner next) throws IdentityException;
     }
 
-    /// @param folder where what this node knows of its network lies
+    /// @param directory the network's directory
     public KeyRotation(Path folder, NodeSigner present, NetworkDocuments documents) {
         this.file = folder.resolve("rotation");
         this.present = present;

@@ -15,7 +15,7 @@ import network.mycelium.files.AtomicFiles;
 public final class LeaveRecord {
     private final Path file;
 
-    /// @param folder the network's directory
+    /// @param directory the network's directory
     public LeaveRecord(Path folder) {
         this.file = folder.resolveSibling(folder.getFileName() + "-left");
     }

@@ -141,7 +141,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
         }
     }
 
-    /// Whoever lives takes another connection at once; whoever refuses one is missed at once.
+    /// A live member accepts a new connection at once. A member that refuses it is suspected at once.
     @Override
     public void disconnected(Connection connection) {
         PeerId peer = connection.peer();

@@ -20,7 +20,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
 
-/// The tickets that this node gave out and how often each may still be used, in a file. Safe from any thread.
+/// The tickets that this node gave out and how often each may still be used, in a file. Thread-safe.
 public final class Tickets {
     static final int MAX_SIZE = 8 * 1024;
     private static final String PREFIX = "mycelium2-";
@@ -89,7 +89,7 @@ public final class Tickets {
                         .encodeToString(envelopes.seal(DOMAIN, TYPE, ticket.toBytes()));
     }
 
-    /// Reads a ticket, whoever made it.
+    /// Reads a ticket of any issuer.
     ///
     /// @throws IdentityException INVALID if it is damaged or forged
     public static Ticket read(Envelopes envelopes, String text) throws IdentityException {

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.libp2p.PeerId;
 
-/// What the members that are linked take for the time. Safe from any thread.
+/// What the members that are linked take for the time. Thread-safe.
 final class Clocks {
     private record Clock(long millis, long atNanos) {
         long now(long nanos) {

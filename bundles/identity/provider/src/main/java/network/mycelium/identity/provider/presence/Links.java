@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.PeerId;
 
-/// A link to each member that is connected: one stream out, as long as the connection lives. Safe from any thread.
+/// A link to each member that is connected: one stream out, as long as the connection lives. Thread-safe.
 final class Links implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Links.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(5);

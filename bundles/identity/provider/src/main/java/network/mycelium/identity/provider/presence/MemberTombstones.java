@@ -25,7 +25,7 @@ final class MemberTombstones {
     private final Path runs;
     private final Map<PeerId, Version> dead = new LinkedHashMap<>();
 
-    /// @param folder where the files `heard` and `runs` are
+    /// @param directory contains the files `heard` and `runs`
     MemberTombstones(Path folder) {
         this.words = folder.resolve("heard");
         this.runs = folder.resolve("runs");

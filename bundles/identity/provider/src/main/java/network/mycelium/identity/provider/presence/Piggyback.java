@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
-/// What goes to neighbours with a sign of life, in fields of the same message that the core does not know.
+/// Data that is sent to neighbours with a heartbeat, in fields of the message that the core ignores.
 ///
 /// @param clock what the sender takes for the time, in milliseconds; 0 if it does not say
 /// @param head the signed head of its audit log, if that is another one than it told last; else empty

@@ -10,7 +10,7 @@ import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 
-/// Who belongs to the network, by place, and what they sign: signed envelopes. Safe from any thread.
+/// Who belongs to the network, by place, and what they sign: signed envelopes. Thread-safe.
 final class Roster implements Signatures {
     private static final byte[] TYPE = {};
 

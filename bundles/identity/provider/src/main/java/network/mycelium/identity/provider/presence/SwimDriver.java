@@ -48,7 +48,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     private long nextSave = nextLook + SAVE.toNanos();
     private volatile boolean changed;
 
-    /// @param folder where it is kept who was dead
+    /// @param directory stores which members were dead
     /// @param telling what this node tells of itself now
     /// @param listener called when members came, went, or told something new
     SwimDriver(

@@ -43,7 +43,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
     private final SwimDriver driver;
 
     /// @param members who belongs to the network now, by the keys that they have now
-    /// @param folder where it is kept who was dead
+    /// @param directory stores which members were dead
     /// @param timing the timeouts in effect; they may change
     public SwimPresence(
             Host host,

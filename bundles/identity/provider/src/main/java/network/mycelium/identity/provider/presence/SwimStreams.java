@@ -16,7 +16,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 
 /// The messages by which members watch each other, over connections that are there: each side opens a stream and writes
-/// on it. What the clocks say goes along, and the heads of audit logs. Safe from any thread.
+/// on it. What the clocks say goes along, and the heads of audit logs. Thread-safe.
 public final class SwimStreams implements ProtocolHandler, ConnectionListener, Links.Listener, AutoCloseable {
     public static final String PROTOCOL = "/mycelium/swim/1.0.0";
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.identity.core.swim.message.Alive;
 
-/// What members tell, read once for each word. Safe from any thread.
+/// What members tell, read once for each word. Thread-safe.
 final class Tellings {
     private record Read(Alive word, MemberMetadata telling) {}
 

@@ -28,7 +28,7 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 
 /// The keys to sealed contents: from the statement, from what this node was given before, or from another reader. Any
-/// reader gives them to any other, so nobody has to be there for those who come later. Safe from any thread.
+/// reader gives them to any other, so nobody has to be there for those who come later. Thread-safe.
 public final class ContentKeys implements ProtocolHandler {
     public static final String PROTOCOL = "/mycelium/sealed/1.0.0";
     private static final Logger LOG = System.getLogger(ContentKeys.class.getName());

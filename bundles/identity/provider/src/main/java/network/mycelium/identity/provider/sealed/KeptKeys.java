@@ -17,7 +17,7 @@ import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// Boxes that this node was given after a content was sealed, or made for its own next key. They are in a file, as they
-/// came: encrypted for this node. Safe from any thread.
+/// came: encrypted for this node. Thread-safe.
 final class KeptKeys {
     private static final Logger LOG = System.getLogger(KeptKeys.class.getName());
 

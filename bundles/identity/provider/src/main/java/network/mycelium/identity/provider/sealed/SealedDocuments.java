@@ -22,7 +22,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
 /// What some members can read alone. Each reader fetches keys that it lacks before it needs them, so that many have
-/// them. Safe from any thread.
+/// them. Thread-safe.
 public final class SealedDocuments implements SealedStatements, AutoCloseable {
     static final List<String> KINDS = List.of(SECRET, CONFIG);
     private static final Logger LOG = System.getLogger(SealedDocuments.class.getName());

@@ -14,14 +14,13 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.core.seed.SeedText;
 import network.mycelium.node.text.TextFile;
 
-/// A file, or a folder with one of a certain name in it, such as a USB stick.
+/// A file, or a directory that contains a file of a fixed name, such as a USB stick.
 ///
-/// Whoever writes locks the file that is there, looks whether it still has the text that he found, and renames
-/// the next one over it. A lock on a file that was replaced meanwhile is good for nothing, and does no harm: no
-/// text comes back, as each has a version of its own. An empty file is none, so the first writer makes one to
-/// lock.
+/// A writer locks the existing file, checks that it still has the text that the writer read, and renames the next file
+/// over it. A lock on a file that was replaced meanwhile is useless but harmless: no text recurs, because each has its
+/// own version. An empty file counts as absent, so the first writer creates one to lock.
 final class FilePlace implements SeedLocation {
-    /// In a folder.
+    /// The name of the file in a directory.
     static final String NAME = "mycelium.spore";
 
     private final Path path;

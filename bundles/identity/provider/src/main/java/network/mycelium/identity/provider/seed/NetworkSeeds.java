@@ -239,7 +239,7 @@ public final class NetworkSeeds implements SeedSpores {
         return Optional.of(seed.of(trusted.network()));
     }
 
-    /// By what this node cannot judge, another part of the network may have got the right to go on.
+    /// A seed spore that this node cannot verify may have given another partition the right to continue.
     private void checkReplaceable(URI place, Optional<SignedSeed> there) throws IdentityException {
         boolean older = there.isPresent() && there.get().document().epoch() <= trusted.epoch();
         if (SeedSpores.isShared(place) && !older) {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.identity.SeedSpores;
 
-/// Somewhere a text is kept that several write. Nobody overwrites what he has not read.
+/// A location that stores a text with several writers. A writer replaces only the version that it has read.
 public interface SeedLocation {
     /// For a whole request, however slowly its answer trickles.
     Duration PATIENCE = Duration.ofSeconds(15);
@@ -32,7 +32,7 @@ public interface SeedLocation {
     /// @throws IOException unless one alone of several who found the same can replace it
     void checkExclusive(Found found) throws IOException;
 
-    /// @param uri of a file, a folder or a web server
+    /// @param uri of a file, a directory or a web server
     /// @param authorization for a web server; empty for none
     /// @throws IllegalArgumentException if it is none that this machine knows
     static SeedLocation of(URI uri, String authorization) {

@@ -26,7 +26,7 @@ import network.mycelium.libp2p.Envelopes;
 import network.mycelium.node.command.Access;
 
 /// Which seed spores this node believes. It keeps the newest over a restart: no older one is believed after it,
-/// and its addresses are there when no place is reached. Safe from any thread.
+/// and its addresses are there when no place is reached. Thread-safe.
 final class TrustedSeeds {
     private static final Logger LOG = System.getLogger(TrustedSeeds.class.getName());
 

@@ -111,7 +111,7 @@ public final class NetworkStatements implements Statements {
                             .formatted(kind, key));
         }
         policy.checkMaySign(kind);
-        // Whoever proposes what no honest node signs, as the last sequence of all, does not stand in the others' way.
+        // A proposal that no honest node signs, such as one with the highest sequence number, must not block others.
         List<String> objections = List.of();
         for (Held proposal : waiting) {
             objections = policy.objections(proposal.document());
@@ -168,8 +168,8 @@ public final class NetworkStatements implements Statements {
                 .toBytes();
     }
 
-    /// Stands by what another operator said, whether it holds or fell: this node signs the same document where its
-    /// signature counts there, else it says the same anew.
+    /// Endorses another operator's statement, whether it is in effect or invalidated. This node signs the same
+    /// document if its signature counts there. Otherwise it publishes the content again.
     ///
     /// @throws IdentityException NOT_FOUND if no such thing was said
     @Override

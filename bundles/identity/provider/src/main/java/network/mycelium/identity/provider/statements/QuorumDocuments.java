@@ -16,7 +16,7 @@ import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.view.MemberView;
 
-/// What validators need of the documents that this node has. Safe from any thread.
+/// What validators need of the documents that this node has. Thread-safe.
 public final class QuorumDocuments implements Quorum {
     private final NetworkDocuments documents;
     private final StatementSigner signer;

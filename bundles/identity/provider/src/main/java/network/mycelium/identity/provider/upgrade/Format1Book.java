@@ -104,7 +104,7 @@ final class Format1Book {
             before.remove(mistaken.key());
         }
         before.put(rotation.nextKey(), rotation.subject());
-        // What a thief signed with the successor that he chose goes, and then what rested on that.
+        // Drop what a thief signed with a successor key of its choice, and then what depended on that.
         boolean dropped = mistaken != null;
         while (dropped) {
             dropped = holding.values().removeIf(held -> !isEnough(held));

@@ -72,7 +72,7 @@ public final class MemberView {
         return isExcluded(state) ? State.EXCLUDED : state.expired(now) ? State.EXPIRED : State.MEMBER;
     }
 
-    /// Whoever has this key, or had it.
+    /// The member that has or had this key.
     public Optional<Member> member(PeerId peer) {
         return key(peer).flatMap(holding::whose).map(this::member).or(() -> former(peer));
     }

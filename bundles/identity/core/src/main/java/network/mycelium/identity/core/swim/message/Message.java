@@ -2,7 +2,7 @@ package network.mycelium.identity.core.swim.message;
 
 import java.util.List;
 
-/// What two connected members tell each other. Every message is a sign of life.
+/// A message between two connected members. Every message counts as a heartbeat.
 public sealed interface Message {
     /// How many words, suspicions or places one message has at most.
     int MAX_NEWS = 256;

@@ -1,2 +1,2 @@
-/// What members tell each other of who lives; the bytes are in `swim.proto`.
+/// The messages of the membership protocol. `swim.proto` defines their encoding.
 package network.mycelium.identity.core.swim.message;
