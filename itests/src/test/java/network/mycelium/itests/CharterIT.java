@@ -83,7 +83,7 @@ class CharterIT {
         assertThat(again.send("network", "charter", "import", exported).ok().out())
                 .contains("is in effect");
         assertThat(again.send("network", "charter", "import", code.toString()).err())
-                .contains("not exported");
+                .contains("Invalid export file");
         assertThat(again.send("network", "charter").ok().out()).contains("directive: 1");
     }
 

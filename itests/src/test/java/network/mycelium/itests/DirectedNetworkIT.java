@@ -329,6 +329,6 @@ class DirectedNetworkIT {
         }
         Answer answer = all.get(2).send("network", "direct", "weather", "--force");
         assertThat(answer.exit()).isEqualTo(1);
-        assertThat(answer.err()).contains("may not say that");
+        assertThat(answer.err()).contains("may not sign statements");
     }
 }

@@ -149,7 +149,7 @@ class FullDiskIT {
                 }
             } while (last.exit() == 0);
             assertThat(last.err()).contains(FULL);
-            if (last.err().contains("was said, but not put on record")) {
+            if (last.err().contains("was published, but the audit log has no entry")) {
                 roles.add("role" + roles.size());
             }
             awaitRuns(node, "a");

@@ -240,7 +240,7 @@ class HostileInsiderIT {
         assertThat(members(founder, removed)).isEmpty();
         await().atMost(SOON)
                 .until(() -> !founder.send("p2p", "peers").ok().out().contains(removed));
-        assertThat(bob.send("network", "direct", "more", "--force").err()).contains("may not say that");
+        assertThat(bob.send("network", "direct", "more", "--force").err()).contains("may not sign statements");
     }
 
     @Test

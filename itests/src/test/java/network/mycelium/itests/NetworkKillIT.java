@@ -96,7 +96,7 @@ class NetworkKillIT {
         Answer answer = node.send("network", "direct", component + "@" + version, "--on", on, "--force");
         if (answer.exit() != 0) {
             // The node is on the network and not yet in it, or heard no other one yet: it has acknowledged nothing.
-            assertThat(answer.err()).containsAnyOf("still starting", "has not compared");
+            assertThat(answer.err()).containsAnyOf("still starting", "has not synced");
             return;
         }
         directives++;

@@ -114,7 +114,7 @@ class NetworkOrdersIT {
         await().atMost(SOON).untilAsserted(() -> {
             Answer refused = all.get(1).send("network", "order", "node stop");
             assertThat(refused.exit()).isEqualTo(1);
-            assertThat(refused.err()).contains("may not say that");
+            assertThat(refused.err()).contains("may not sign statements");
         });
     }
 

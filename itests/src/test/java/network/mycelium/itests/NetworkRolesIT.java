@@ -107,7 +107,7 @@ class NetworkRolesIT {
             assertThat(standard.send("component", "why", "weather").ok().out()).contains("task forecast");
             standard.send("network", "end", "forecast").ok();
             assertThat(standard.send("network", "begin", "dancing").err()).contains("knows no task dancing");
-            assertThat(reader.send("network", "task", "forecast", "base").err()).contains("may not say that");
+            assertThat(reader.send("network", "task", "forecast", "base").err()).contains("may not sign statements");
         }
     }
 }

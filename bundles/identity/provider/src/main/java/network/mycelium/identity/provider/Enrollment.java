@@ -135,8 +135,7 @@ final class Enrollment {
         } catch (IOException e) {
             throw new IdentityException(
                     Kind.UNREACHABLE,
-                    "The node that made the ticket is not reached: %s. It must run to let you in."
-                            .formatted(e.getMessage()),
+                    "The ticket's issuer is unreachable: %s. Start that node and retry.".formatted(e.getMessage()),
                     e);
         }
         try {
@@ -152,7 +151,7 @@ final class Enrollment {
             host.connect(ticket.issuer(), ticket.addresses());
         } catch (IOException e) {
             // This node has joined, and keeps dialling the members that it knows.
-            LOG.log(Level.WARNING, "the node that made the ticket went away: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "cannot reconnect to the ticket''s issuer: {0}", e.getMessage());
         }
     }
 
@@ -163,7 +162,8 @@ final class Enrollment {
             var proposal = member.charters().propose(new Charters.Change.Add(name, envelopes.self(), true), codes);
             if (proposal.missing() > 0) {
                 throw new IdentityException(
-                        Kind.DENIED, "%d more signatures are missing: give more codes.".formatted(proposal.missing()));
+                        Kind.DENIED,
+                        "%d more signatures are missing: provide more recovery codes.".formatted(proposal.missing()));
             }
             agrees(member, address);
         });
@@ -174,7 +174,8 @@ final class Enrollment {
             if (!member.isMember()) {
                 throw new IdentityException(
                         Kind.DENIED,
-                        "%s does not have this node (%s) for a member: it must be let in by a ticket or a decision."
+                        ("%s does not list this node (%s) as a member. Join with a ticket, or ask an operator"
+                                        + " for `network admit`.")
                                 .formatted(address, envelopes.self()));
             }
         });
@@ -184,7 +185,7 @@ final class Enrollment {
         lifecycle.checkFree();
         if (address.peer().isEmpty()) {
             throw new IdentityException(
-                    Kind.INVALID, "%s does not end in /p2p/ID, so it names no member.".formatted(address));
+                    Kind.INVALID, "Invalid address %s: expected it to end in /p2p/ID.".formatted(address));
         }
         CheckedWelcome.genesis(genesis);
         boolean done = false;
@@ -196,7 +197,8 @@ final class Enrollment {
             if (!agrees(member, address)) {
                 throw new IdentityException(
                         Kind.UNREACHABLE,
-                        "No charters came from %s: it must run and be of this network.".formatted(address));
+                        "%s sent no charters. Check that it is running and belongs to this network."
+                                .formatted(address));
             }
             entrance.run(member);
             done = true;

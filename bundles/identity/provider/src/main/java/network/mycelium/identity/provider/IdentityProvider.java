@@ -100,7 +100,7 @@ public final class IdentityProvider implements NetworkIdentity {
             try {
                 resume();
             } catch (IOException | RuntimeException e) {
-                LOG.log(Level.ERROR, "this node cannot take its place in its network: " + e.getMessage(), e);
+                LOG.log(Level.ERROR, "this node cannot load its network: " + e.getMessage(), e);
             }
         });
     }

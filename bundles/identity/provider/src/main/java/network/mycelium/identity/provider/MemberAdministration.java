@@ -58,8 +58,7 @@ final class MemberAdministration {
     void revoke(PeerId peer) throws IdentityException {
         if (isOperator(peer)) {
             throw new IdentityException(
-                    Kind.DENIED,
-                    "%s is an operator, by the charter: `network charter remove` takes it out.".formatted(peer));
+                    Kind.DENIED, "%s is an operator. Remove it with `network charter remove`.".formatted(peer));
         }
         certificates.revoke(peer);
         audit.append(clock.instant(), "revoke", peer.toString());
@@ -68,9 +67,7 @@ final class MemberAdministration {
     Statement recover(PeerId lost, PeerId next) throws IdentityException {
         if (isOperator(lost)) {
             throw new IdentityException(
-                    Kind.DENIED,
-                    "%s is an operator, by the charter: `network charter replace` gives it another key."
-                            .formatted(lost));
+                    Kind.DENIED, "%s is an operator. Replace its key with `network charter replace`.".formatted(lost));
         }
         Statement said = certificates.recover(lost, next);
         audit.append(clock.instant(), "recover", "%s is %s now".formatted(lost, next));
@@ -120,7 +117,7 @@ final class MemberAdministration {
             contentKeys.sealFor(next);
         } catch (IOException e) {
             throw new IdentityException(
-                    Kind.STORAGE, "What is sealed for this node cannot be kept for its next key: " + e.getMessage(), e);
+                    Kind.STORAGE, "The content keys cannot be stored for this node's next key: " + e.getMessage(), e);
         }
     }
 

@@ -348,7 +348,7 @@ final class Membership implements AutoCloseable {
             try {
                 offer.close();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "something of the network was not taken back", e);
+                LOG.log(Level.WARNING, "a handler of the network was not unregistered", e);
             }
         }
         exchange.close();

@@ -78,8 +78,8 @@ final class MembershipLifecycle {
         if (directory.hasGenesis()) {
             throw new IdentityException(
                     Kind.STATE,
-                    "This node belongs to a network in which it cannot take its place (`node log` says why);"
-                            + " `network leave` forgets it.");
+                    "This node belongs to a network that it cannot load (`node log` shows why). `network"
+                            + " leave` deletes that network's state.");
         }
         directory.clear();
     }

@@ -48,7 +48,9 @@ record NetworkDirectory(Path path) {
             return Document.genesis(Files.readAllBytes(path.resolve(GENESIS)));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "%s: %s. `network leave` forgets it.".formatted(path.resolve(GENESIS), e.getMessage()), e);
+                    "%s: %s. `network leave` deletes that network's state."
+                            .formatted(path.resolve(GENESIS), e.getMessage()),
+                    e);
         }
     }
 

@@ -9,7 +9,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
-import network.mycelium.identity.provider.command.NetworkPlace;
+import network.mycelium.identity.provider.command.NetworkReadiness;
 import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.identity.provider.upgrade.PendingUpgrade;
 import network.mycelium.libp2p.Admission;
@@ -31,7 +31,7 @@ record OsgiMemberRegistry(BundleContext context) implements MemberRegistry {
         all.add(context.registerService(MemberDecisions.class, member.decisions(), null));
         all.add(context.registerService(SealedStatements.class, member.sealed(), null));
         all.add(context.registerService(MembershipMonitor.class, member.status(), null));
-        all.add(context.registerService(NetworkPlace.Taken.class, new NetworkPlace.Taken(), null));
+        all.add(context.registerService(NetworkReadiness.Loaded.class, new NetworkReadiness.Loaded(), null));
         return () -> {
             all.forEach(ServiceRegistration::unregister);
             member.farewell();

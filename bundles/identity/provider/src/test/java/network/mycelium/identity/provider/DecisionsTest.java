@@ -94,7 +94,7 @@ class DecisionsTest extends TestNodes {
         assertThat(proven.statement().body()).asString(UTF_8).isEqualTo("run");
         assertThat(proven.statement().signers()).containsExactly(founder.swarm.id());
         assertThatThrownBy(() -> founder.statements.prove("directive", "greeter"))
-                .hasMessageContaining("Nothing holds");
+                .hasMessageContaining("No statement is in effect");
         for (int at = 0; at < proof.length; at += 7) {
             byte[] forged = proof.clone();
             forged[at] ^= 1;
@@ -137,10 +137,10 @@ class DecisionsTest extends TestNodes {
         }
         await().until(() -> joe.statements.find("directive", "weather").isPresent());
         byte[] draft = joe.quorum.draft("directive", "greeter", NOTHING, DAY);
-        assertThatThrownBy(() -> joe.quorum.sign(draft)).hasMessageContaining("no validator");
-        assertThatThrownBy(() -> joe.quorum.objections(new byte[] {1})).hasMessageContaining("no statement");
+        assertThatThrownBy(() -> joe.quorum.sign(draft)).hasMessageContaining("not a validator");
+        assertThatThrownBy(() -> joe.quorum.objections(new byte[] {1})).hasMessageContaining("Invalid statement");
         assertThatThrownBy(() -> joe.statements.publish("directive", "greeter", NOTHING, DAY))
-                .hasMessageContaining("none of its operators");
+                .hasMessageContaining("not an operator");
 
         List<String> asked = new CopyOnWriteArrayList<>();
         joe.identity.engine = new QuorumEngine() {

@@ -271,6 +271,6 @@ class HostileInsiderTest extends TestNodes {
         assertThat(founder.identity.member(hostile.swarm.id()).orElseThrow().access())
                 .isEqualTo(Access.RESTRICTED);
         assertThatThrownBy(() -> hostile.statements.publish("directive", "mine", BODY, DAY))
-                .hasMessageContaining("may not say that");
+                .hasMessageContaining("may not sign statements");
     }
 }

@@ -35,7 +35,7 @@ import network.mycelium.libp2p.provider.NodeEnvelopes;
 public final class HostileMember implements AutoCloseable {
     private static final byte[] BODY = {1};
     private static final int LIMIT = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final TestNode node;
     private final List<Stream> streams = new ArrayList<>();
@@ -152,7 +152,7 @@ public final class HostileMember implements AutoCloseable {
             try {
                 Stream stream = node.swarm.open(with, StatementExchange.PROTOCOL);
                 streams.add(stream);
-                stream.timeout(PATIENCE);
+                stream.timeout(TIMEOUT);
                 Delimited.write(
                         stream, new ProtoWriter().bytes(1, tip).varint(2, 1).toBytes());
                 Delimited.read(stream.input(), LIMIT);

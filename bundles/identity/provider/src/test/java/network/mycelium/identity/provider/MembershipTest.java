@@ -360,7 +360,7 @@ class MembershipTest extends TestNodes {
         TestNode late = node("late");
         await().untilAsserted(() -> assertThatThrownBy(() -> late.identity.join(ticket, "late"))
                 .isInstanceOf(IdentityException.class)
-                .hasMessageContaining("has not compared"));
+                .hasMessageContaining("has not synced"));
         founder.identity.alone();
         late.identity.join(ticket, "late");
         assertThat(founder.identity.members()).anyMatch(m -> m.name().equals("late"));
@@ -389,6 +389,6 @@ class MembershipTest extends TestNodes {
         var connection = stranger.swarm.connect(founder.swarm.id(), founder.swarm.addresses());
         assertThatThrownBy(() -> JoinProtocol.ask(connection, own, "founder"))
                 .isInstanceOf(IdentityException.class)
-                .hasMessageContaining("made by another node");
+                .hasMessageContaining("issued by another node");
     }
 }

@@ -248,7 +248,7 @@ class NetworkChartersTest extends TestNodes {
         for (byte[] garbage : List.of(new byte[0], new byte[] {1, 2, 3}, new byte[5 << 20])) {
             assertThatThrownBy(() -> founder.statements.take(garbage))
                     .isInstanceOf(IdentityException.class)
-                    .hasMessageContaining("not exported");
+                    .hasMessageContaining("Invalid export file");
         }
         assertThatThrownBy(() -> founder.statements.export("directive", "nothing"))
                 .isInstanceOf(IdentityException.class);

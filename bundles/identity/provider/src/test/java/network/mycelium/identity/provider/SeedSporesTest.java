@@ -132,9 +132,9 @@ class SeedSporesTest extends TestNodes {
         await().until(() -> others.places().equals(places));
         assertThatThrownBy(() -> others.keepAt(places)).isInstanceOf(IdentityException.class);
         assertThatThrownBy(() -> seeds(founder).keepAt(List.of(URI.create("ftp://example.com/x"))))
-                .hasMessageContaining("no place for a seed spore");
+                .hasMessageContaining("invalid seed spore location");
         assertThatThrownBy(() -> others.read(URI.create("file:/a%00b")))
-                .hasMessageContaining("no place on this machine");
+                .hasMessageContaining("not a valid location on this host");
     }
 
     @Test
@@ -150,15 +150,15 @@ class SeedSporesTest extends TestNodes {
         assertThatThrownBy(() -> seeds.read(file()))
                 .hasMessageContaining("older than one that this node saw: version 6 of epoch 0, not version 7");
         forge(founder.envelopes, "00".repeat(32), 9);
-        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("another network's");
+        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("belongs to another network");
         forge(reader.envelopes, id(founder), 9);
-        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("reader, who signed it, may not speak");
+        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("its signer reader is not authorised");
 
         String good = Files.readString(Path.of(file()));
         Files.writeString(Path.of(file()), good.replaceAll("....\n$", "AAAA\n"));
         assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("damaged or forged");
         Files.writeString(Path.of(file()), "<html>");
-        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("this is no seed spore");
+        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("invalid seed spore: expected");
         assertThat(seeds.newest().orElseThrow().version()).isEqualTo(7);
     }
 
@@ -189,7 +189,7 @@ class SeedSporesTest extends TestNodes {
         assertThatThrownBy(() -> seeds.write(file(), "", say(founder))).hasMessageContaining("version is 1 to");
         founder.identity.revoke(rogue.swarm.id());
         assertThat(seeds.newest()).isEmpty();
-        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("may not speak");
+        assertThatThrownBy(() -> seeds.read(file())).hasMessageContaining("is not authorised");
         assertThat(seeds.write(file(), "", say(founder)).orElseThrow().version())
                 .isEqualTo(1);
     }
@@ -199,10 +199,10 @@ class SeedSporesTest extends TestNodes {
         TestNode founder = founder();
         Files.writeString(Path.of(file()), "my diary");
         assertThatThrownBy(() -> seeds(founder).write(file(), "", say(founder)))
-                .hasMessageContaining("this is no seed spore");
+                .hasMessageContaining("invalid seed spore: expected");
         forge(Keys.envelopes(5), "00".repeat(32), 1);
         assertThatThrownBy(() -> seeds(founder).write(file(), "", say(founder)))
-                .hasMessageContaining("another network's");
+                .hasMessageContaining("belongs to another network");
     }
 
     @Test
@@ -231,7 +231,7 @@ class SeedSporesTest extends TestNodes {
             server.ignoreConditions();
             assertThatThrownBy(() -> seeds(founder)
                             .write(server.uri("/home.spore"), "", before -> Optional.of(epoch(before, 2, founder))))
-                    .hasMessageContaining("two sides could both win");
+                    .hasMessageContaining("both sides of a partition could win");
         }
     }
 
@@ -252,7 +252,7 @@ class SeedSporesTest extends TestNodes {
                     "mycelium-seed1-AAAA\n")) {
                 server.put("/home.spore", taken);
                 assertThatThrownBy(() -> seeds.write(place, "", say(founder)))
-                        .hasMessageContaining("so it is left there: delete it if that is not so");
+                        .hasMessageContaining("may rely on it. Delete it if none does");
                 assertThat(server.text("/home.spore")).isEqualTo(taken);
             }
         }
@@ -274,7 +274,7 @@ class SeedSporesTest extends TestNodes {
         // Its addresses in the ticket lead nowhere from now on.
         founder.swarm.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.2/tcp/0")));
         TestNode newcomer = node("newcomer");
-        assertThatThrownBy(() -> newcomer.identity.join(ticket, "newcomer")).hasMessageContaining("not reached");
+        assertThatThrownBy(() -> newcomer.identity.join(ticket, "newcomer")).hasMessageContaining("is unreachable");
 
         seeds.offer(file(), "", ticket);
         String text = Files.readString(Path.of(file()));
@@ -285,7 +285,7 @@ class SeedSporesTest extends TestNodes {
         assertThat(Files.readString(Path.of(file()))).contains(ticket);
         String alone = text.replace(ticket, "");
         TestNode second = node("second");
-        assertThatThrownBy(() -> second.identity.join(alone, "second")).hasMessageContaining("has no ticket in it");
+        assertThatThrownBy(() -> second.identity.join(alone, "second")).hasMessageContaining("contains no ticket");
         assertThat(second.identity.join(ticket + "\n" + alone, "second").name()).isEqualTo("test");
     }
 
@@ -295,7 +295,8 @@ class SeedSporesTest extends TestNodes {
         forge(founder.envelopes, "00".repeat(32), 1);
         String text = founder.invite(1, Access.STANDARD) + "\n" + Files.readString(Path.of(file()));
         TestNode newcomer = node("newcomer");
-        assertThatThrownBy(() -> newcomer.identity.join(text, "newcomer")).hasMessageContaining("another network's");
+        assertThatThrownBy(() -> newcomer.identity.join(text, "newcomer"))
+                .hasMessageContaining("belongs to another network");
     }
 
     @Test

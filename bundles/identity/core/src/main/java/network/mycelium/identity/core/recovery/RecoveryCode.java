@@ -35,7 +35,7 @@ public final class RecoveryCode {
     /// @param entropy 32 random bytes
     public static RecoveryCode of(byte[] entropy) {
         if (entropy.length != ENTROPY) {
-            throw new IllegalArgumentException("A recovery code has 32 bytes of chance, not " + entropy.length);
+            throw new IllegalArgumentException("A recovery code requires 32 random bytes, not " + entropy.length);
         }
         return new RecoveryCode(entropy.clone());
     }
@@ -54,7 +54,7 @@ public final class RecoveryCode {
             int index = Collections.binarySearch(LIST, words.get(i));
             if (index < 0) {
                 throw new IllegalArgumentException(
-                        "Word %d of the recovery code is not in the list: look for a typing error".formatted(i + 1));
+                        "Word %d of the recovery code is not in the word list; check its spelling".formatted(i + 1));
             }
             for (int bit = 0; bit < BITS_OF_WORD; bit++) {
                 if ((index >> (BITS_OF_WORD - 1 - bit) & 1) != 0) {
@@ -66,7 +66,7 @@ public final class RecoveryCode {
         byte[] entropy = Arrays.copyOf(bits, ENTROPY);
         if (bits[ENTROPY] != checksum(entropy)) {
             throw new IllegalArgumentException(
-                    "The recovery code's checksum is wrong: a word is wrong, or two are in each other's place");
+                    "The recovery code's checksum is wrong: a word is wrong, or two words are swapped");
         }
         return new RecoveryCode(entropy);
     }

@@ -60,10 +60,10 @@ public record SeedDocument(
                     case 1 -> peer = PeerId.parse(in.bytes());
                     case 2 -> addresses.add(in.text());
                     case 3 -> seen = Fields.time(in);
-                    default -> throw new MalformedDocument("whereabouts have an unknown field");
+                    default -> throw new MalformedDocument("a member's address entry has an unknown field");
                 }
             }
-            Fields.require(peer != null, "whereabouts are somebody's");
+            Fields.require(peer != null, "an address entry names no member");
             return new Whereabouts(peer, addresses, seen);
         }
 
@@ -79,7 +79,7 @@ public record SeedDocument(
         backbone = List.copyOf(backbone);
         Fields.require(version >= 1 && version <= Fields.MAX_UINT32, "a seed spore's version is 1 to 4294967295");
         Fields.require(epoch >= 0 && epoch <= Fields.MAX_UINT32, "an epoch is 0 to 4294967295");
-        Fields.require(holder.isPresent() == epoch > 0, "somebody holds each epoch but 0");
+        Fields.require(holder.isPresent() == epoch > 0, "every epoch but 0 requires a holder");
         Fields.require(
                 backbone.size() <= MAX_BACKBONE
                         && backbone.stream().map(Whereabouts::peer).distinct().count() == backbone.size(),

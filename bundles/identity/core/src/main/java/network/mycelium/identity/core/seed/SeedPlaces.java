@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import network.mycelium.identity.core.wire.Fields;
-import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
@@ -27,7 +26,7 @@ public record SeedPlaces(List<URI> places) {
         places = List.copyOf(places);
         Fields.require(
                 places.size() <= MAX_PLACES && new HashSet<>(places).size() == places.size(),
-                "a network keeps its seed spore at %d places at most, all different".formatted(MAX_PLACES));
+                "a network has at most %d seed spore locations, all different".formatted(MAX_PLACES));
         for (URI place : places) {
             boolean file = "file".equals(place.getScheme());
             Fields.require(
@@ -36,27 +35,27 @@ public record SeedPlaces(List<URI> places) {
                             && place.getPath() != null
                             && file == (place.getRawAuthority() == null)
                             && (file || place.getHost() != null),
-                    "%s is no place for a seed spore: it takes the URI of a file, a folder or a web server"
+                    "invalid seed spore location %s: expected the URI of a file, a directory or a web server"
                             .formatted(place));
-            Fields.require(place.getRawUserInfo() == null, "%s has a password in it".formatted(place.getHost()));
+            Fields.require(place.getRawUserInfo() == null, "%s contains a password".formatted(place.getHost()));
         }
     }
 
     /// @throws MalformedDocument if it is none
     public static SeedPlaces parse(byte[] bytes) {
-        return Fields.canonical("list of places", bytes, MAX_SIZE, SeedPlaces::read, SeedPlaces::write);
+        return Fields.canonical("list of locations", bytes, MAX_SIZE, SeedPlaces::read, SeedPlaces::write);
     }
 
     public byte[] toBytes() {
         byte[] bytes = write().toBytes();
-        Fields.require(bytes.length <= MAX_SIZE, "the places of seed spores have 4 KiB together");
+        Fields.require(bytes.length <= MAX_SIZE, "the seed spore locations are limited to 4 KiB in total");
         return bytes;
     }
 
     private static SeedPlaces read(ProtoReader in) {
         List<URI> places = new ArrayList<>();
         for (int field; (field = in.next()) != 0; ) {
-            Fields.require(field == 1, "a list of places has an unknown field");
+            Fields.require(field == 1, "a list of locations has an unknown field");
             places.add(URI.create(in.text()));
         }
         return new SeedPlaces(places);

@@ -28,7 +28,7 @@ public record SeedText(Optional<byte[]> envelope, Optional<String> ticket) {
         var found = new SeedText(first(text, DOCUMENT).map(SeedText::decode), first(text, TICKET));
         Fields.require(
                 found.envelope.isPresent() || found.ticket.isPresent(),
-                "this is no seed spore: no line of it begins with %s or %s".formatted(DOCUMENT, TICKET));
+                "invalid seed spore: expected a line that begins with %s or %s".formatted(DOCUMENT, TICKET));
         return found;
     }
 

@@ -99,7 +99,7 @@ public final class NextCharter {
     public NextCharter remove(String name) {
         List<Operator> operators = new ArrayList<>(draft.operators());
         if (!operators.removeIf(operator -> operator.name().equals(name))) {
-            throw new IllegalArgumentException("There is no operator of the name " + name);
+            throw new IllegalArgumentException("There is no operator named " + name);
         }
         return keyholders(operators, draft.recovery());
     }
@@ -107,7 +107,7 @@ public final class NextCharter {
     /// Puts another key into an operator's place.
     public NextCharter replace(String name, Key next) {
         if (draft.operators().stream().noneMatch(operator -> operator.name().equals(name))) {
-            throw new IllegalArgumentException("There is no operator of the name " + name);
+            throw new IllegalArgumentException("There is no operator named " + name);
         }
         return keyholders(
                 draft.operators().stream()

@@ -51,13 +51,14 @@ public final class SignerChecks {
                 .filter(document -> charter.parent().equals(Optional.of(document.hash())))
                 .findFirst();
         if (parent.isEmpty()) {
-            return List.of("the charter that it follows does not hold here");
+            return List.of("its parent charter is not in effect on this node");
         }
         Amendment.objection(next, parent.get(), store.genesis()).ifPresent(why::add);
         int signed = memory.highest(parent.get().hash());
         boolean again = memory.charters(parent.get().hash()).contains(next.hash());
         if (!again && charter.attempt() <= signed) {
-            why.add("this key signed attempt %d for the same charter before: make one above it".formatted(signed));
+            why.add("this key has signed attempt %d for the same parent charter: use a higher attempt"
+                    .formatted(signed));
         }
         if (charter.attempt() > signed + MAX_ATTEMPTS_AHEAD) {
             why.add("its attempt is more than %d above the last one".formatted(MAX_ATTEMPTS_AHEAD));
@@ -66,7 +67,7 @@ public final class SignerChecks {
         long before = parent.get().content().made();
         boolean aheadAsParent = before > clock && charter.made() == before;
         if (!near && !aheadAsParent) {
-            why.add("it says to be made two hours off this node's clock");
+            why.add("its timestamp differs from this node's clock by more than two hours");
         }
         why.addAll(leaves(charter, lists));
         return why;
@@ -139,11 +140,11 @@ public final class SignerChecks {
         Document<Charter> tip = store.holding().tip();
         boolean known = store.hasStatement(said.hash());
         if (!known && !statement.charterHash().equals(tip.hash())) {
-            why.add("it is made under another charter than the one that holds");
+            why.add("it refers to a charter that is not the current one");
         }
         if (isBeforeOwnTime(statement, tip.content())) {
-            why.add("it was proposed before this key was an operator's, so the signature would not count:"
-                    + " give the command that proposed it again, and have that approved");
+            why.add("it was proposed before this key became an operator's, so the signature would not"
+                    + " count: run the command that proposed it again, and approve the new proposal");
         }
         long sequence = sequence(statement.register(), generation(statement));
         boolean holds = store.holding()
@@ -160,7 +161,7 @@ public final class SignerChecks {
                 .member()
                 .ifPresent(member -> why.addAll(certificate(statement.register().key(), member)));
         if (statement.renewal().isPresent() && quarrel(statement.register().key())) {
-            why.add("nothing is renewed by itself while there is a fork, or two keys for one member");
+            why.add("automatic renewal is paused while there is a fork, or two keys for one member");
         }
         return why;
     }
@@ -207,7 +208,7 @@ public final class SignerChecks {
                         && m.member().firstKey().equals(member.firstKey()))
                 .isPresent();
         if (member.firstKey().filter(memory.ended()::contains).isPresent() && !same) {
-            why.add("its key was replaced or revoked before: show a new one");
+            why.add("its key was replaced or revoked before: use a new key");
         }
         if (!member.revoked() && !same && store.usedGeneration(id) >= member.generation()) {
             why.add("generation %d of this member was used before".formatted(member.generation()));

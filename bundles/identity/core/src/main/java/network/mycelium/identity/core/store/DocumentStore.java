@@ -55,8 +55,7 @@ public final class DocumentStore {
     /// @param now this node's clock in milliseconds: for what is said once, and for how many signatures are checked
     public Outcome offer(byte[] item, Sender from, long now) {
         if (verifier.isSpent(from, now)) {
-            return new Outcome.Disconnect(
-                    "it sent %d signatures that are no signatures".formatted(Limits.BAD_SIGNATURES));
+            return new Outcome.Disconnect("it sent %d invalid signatures".formatted(Limits.BAD_SIGNATURES));
         }
         try {
             Outcome outcome = intake.offer(Item.parse(item), from, now);

@@ -123,7 +123,7 @@ final class Neighbours {
     }
 
     /// How long a silence means something: longer if this node has trouble itself, or if most are silent at once.
-    private long patience(long now) {
+    private long timeout(long now) {
         int watched = 0;
         int silent = 0;
         for (Neighbour one : all.values()) {
@@ -140,8 +140,8 @@ final class Neighbours {
         return one.silence(now, VOUCHED * timing.silence());
     }
 
-    private static long asksAfter(long patience) {
-        return patience * 2 / 3;
+    private static long asksAfter(long timeout) {
+        return timeout * 2 / 3;
     }
 
     boolean hears(long place, long now) {
@@ -161,14 +161,14 @@ final class Neighbours {
 
     /// Asks for those who are silent, and finds who is missed.
     List<Neighbour> look(long now) {
-        long patience = patience(now);
+        long timeout = timeout(now);
         List<Neighbour> missed = new ArrayList<>();
         for (Neighbour one : all.values()) {
             if (!one.watched) {
                 continue;
             }
             long silence = silence(one, now);
-            if (one.refused || silence >= patience) {
+            if (one.refused || silence >= timeout) {
                 missed.add(one);
             } else if (silence >= asksAfter(timing.silence()) && now - one.asked >= ASK_AGAIN) {
                 one.asked = now;

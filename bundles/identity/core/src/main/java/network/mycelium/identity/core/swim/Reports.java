@@ -16,7 +16,7 @@ final class Reports {
     /// At the bound the oldest is forgotten; a comparison finds it again.
     static final int MAX = 20_000;
 
-    private static final long PATIENCE = 2000;
+    private static final long TIMEOUT = 2000;
     private static final int MAX_SOURCES = 4;
 
     private static final class Missing {
@@ -66,7 +66,7 @@ final class Reports {
     Map<Long, List<Long>> late(long now) {
         Map<Long, List<Long>> again = new LinkedHashMap<>();
         missing.values().removeIf(one -> {
-            if (now - one.asked < PATIENCE) {
+            if (now - one.asked < TIMEOUT) {
                 return false;
             }
             if (one.sources.isEmpty()) {

@@ -125,7 +125,7 @@ class SeedDocumentTest {
                 .toList();
         assertThatThrownBy(() -> document(1, crowd, 0, Optional.empty())).hasMessageContaining("at most 32 members");
         assertThatThrownBy(() -> document(1, List.of(), 0, Optional.of(peer(1))))
-                .hasMessageContaining("somebody holds each epoch but 0");
+                .hasMessageContaining("every epoch but 0 requires a holder");
         assertThatThrownBy(() -> document(0, List.of(), 0, Optional.empty())).hasMessageContaining("version is 1 to");
         assertThatThrownBy(() -> document(1, List.of(), Fields.MAX_UINT32 + 1, Optional.of(peer(1))))
                 .hasMessageContaining("epoch is 0 to");
@@ -149,7 +149,7 @@ class SeedDocumentTest {
             assertThatThrownBy(() -> new SeedPlaces(List.of(URI.create(wrong))))
                     .as(wrong)
                     .isInstanceOf(MalformedDocument.class)
-                    .hasMessageContaining("no place for a seed spore");
+                    .hasMessageContaining("invalid seed spore location");
         }
         assertThatThrownBy(() -> new SeedPlaces(List.of(URI.create("https://me:secret@example.com/x"))))
                 .hasMessageContaining("password")
@@ -170,7 +170,7 @@ class SeedDocumentTest {
     @Test
     void text_that_is_no_seed_spore_is_refused_with_why() {
         assertThatThrownBy(() -> SeedText.parse("<html>not found</html>"))
-                .hasMessageContaining("this is no seed spore");
+                .hasMessageContaining("invalid seed spore: expected");
         assertThatThrownBy(() -> SeedText.parse("mycelium-seed1-%%%")).hasMessageContaining("is damaged");
         assertThatThrownBy(() -> SeedText.parse("x".repeat(SeedText.MAX_SIZE + 1)))
                 .hasMessageContaining("at most 64 KiB");

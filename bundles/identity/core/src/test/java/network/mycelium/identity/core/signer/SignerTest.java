@@ -222,7 +222,7 @@ class SignerTest {
         assertThat(checks.statement(document(earlier)))
                 .singleElement()
                 .asString()
-                .contains("before this key was an operator's");
+                .contains("before this key became an operator's");
         assertThat(checks.statement(document(world.directive("d", 1, 1)))).isEmpty();
         assertThat(checks(SignerMemory.empty()).statement(document(earlier))).isEmpty();
         world.say(earlier, dora);
@@ -239,7 +239,7 @@ class SignerTest {
         world.say(world.member(world.tip(), 1, Member.revoked(1)), ALICE);
         SignerMemory memory = SignerMemory.empty().ended(Set.of(MACHINE));
         var old = document(world.member(world.tip(), 1, Stubs.certificate(2, MACHINE)));
-        assertThat(checks(memory).statement(old)).singleElement().asString().contains("new one");
+        assertThat(checks(memory).statement(old)).singleElement().asString().contains("use a new key");
         var used = document(world.member(world.tip(), 2, Stubs.certificate(1, MACHINE)));
         assertThat(checks(SignerMemory.empty()).statement(used))
                 .singleElement()

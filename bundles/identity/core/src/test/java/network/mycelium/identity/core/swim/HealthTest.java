@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthTest {
     @Test
-    void trouble_lengthens_patience_up_to_a_bound_and_for_a_while() {
+    void trouble_lengthens_timeouts_up_to_a_bound_and_for_a_while() {
         var health = new Health();
         assertThat(health.factor(0)).isEqualTo(1);
         for (int i = 0; i < 10; i++) {

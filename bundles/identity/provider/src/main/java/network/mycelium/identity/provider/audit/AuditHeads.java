@@ -50,7 +50,7 @@ public final class AuditHeads {
                 load(new ProtoReader(Files.readAllBytes(file)));
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "{0} is damaged, what it held is forgotten: {1}", file, e.getMessage());
+            LOG.log(Level.WARNING, "{0} is damaged and is ignored: {1}", file, e.getMessage());
         }
     }
 
@@ -139,8 +139,8 @@ public final class AuditHeads {
         if (!known.isEmpty() && head.number <= known.getLast().number) {
             LOG.log(
                     Level.WARNING,
-                    "the audit log of {0} was rewritten: it had {1} entries, now it has {2}; `network audit --check`"
-                            + " there tells more",
+                    "the audit log of {0} was rewritten: it had {1} entries, now it has {2}; run `network"
+                            + " audit --check` on that node",
                     from,
                     known.getLast().number,
                     head.number);

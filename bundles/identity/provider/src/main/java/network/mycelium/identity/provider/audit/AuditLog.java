@@ -78,7 +78,7 @@ public final class AuditLog {
             end--;
         }
         if (end < bytes.length) {
-            LOG.log(Level.WARNING, "the last line of {0} was not written to its end and is cut off", file);
+            LOG.log(Level.WARNING, "the last line of {0} is incomplete and was removed", file);
             try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.truncate(end);
                 channel.force(true);

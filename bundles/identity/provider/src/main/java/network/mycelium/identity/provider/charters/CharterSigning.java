@@ -79,7 +79,7 @@ public final class CharterSigning {
         try {
             return made.get();
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That is no charter: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid charter: %s.".formatted(e.getMessage()), e);
         }
     }
 
@@ -163,8 +163,7 @@ public final class CharterSigning {
             throw new IdentityException(Kind.INVALID, objection.get());
         }
         if (before.operators().stream().anyMatch(o -> o.name().equalsIgnoreCase(add.name()))) {
-            throw new IdentityException(
-                    Kind.INVALID, "There is an operator of the name %s already.".formatted(add.name()));
+            throw new IdentityException(Kind.INVALID, "An operator named %s already exists.".formatted(add.name()));
         }
         NextCharter next = after.add(add.name(), Key.of(add.peer()), present);
         if (add.sameRules()) {
@@ -179,7 +178,8 @@ public final class CharterSigning {
         return charter.operator(Key.of(operator))
                 .map(Operator::name)
                 .orElseThrow(() -> new IdentityException(
-                        Kind.NOT_FOUND, "%s is no operator; `network charter` shows who is.".formatted(operator)));
+                        Kind.NOT_FOUND,
+                        "%s is not an operator; `network charter` lists the operators.".formatted(operator)));
     }
 
     private static NextCharter rebased(NextCharter after, DocumentStore store, String hash) throws IdentityException {
@@ -189,7 +189,7 @@ public final class CharterSigning {
                 .filter(document -> lost.parent().equals(Optional.of(document.hash())))
                 .findFirst()
                 .orElseThrow(() -> new IdentityException(
-                        Kind.NOT_FOUND, "The charter that %s follows is not kept here any more.".formatted(hash)))
+                        Kind.NOT_FOUND, "This node no longer stores the parent of charter %s.".formatted(hash)))
                 .content();
         return after.rebase(lost, before);
     }
@@ -245,9 +245,9 @@ public final class CharterSigning {
         if (!copy.tip().charter().equals(draft.charter.hash())) {
             throw new IdentityException(
                     Kind.DENIED,
-                    "This node is an operator, and more must sign that it has another key: give a recovery code"
-                            + " (--code), or have the others take it out with `network charter remove`, and add it"
-                            + " again.");
+                    "This node is an operator, so its new key requires more signatures. Provide a"
+                            + " recovery code (--code), or have the other operators remove it with `network charter"
+                            + " remove` and add it again.");
         }
         return items;
     }
@@ -272,11 +272,11 @@ public final class CharterSigning {
             }
         }
         if (!codes.isEmpty() && signatures.size() == before) {
-            throw new IdentityException(Kind.DENIED, "None of the codes is one of this network's present charter.");
+            throw new IdentityException(Kind.DENIED, "None of the codes belongs to the current charter.");
         }
         if (signatures.isEmpty()) {
             throw new IdentityException(
-                    Kind.DENIED, "This node may not sign charters: it is no operator (`network charter`).");
+                    Kind.DENIED, "This node may not sign charters: it is not an operator (`network charter`).");
         }
         remember(draft);
         return signatures;
@@ -297,7 +297,9 @@ public final class CharterSigning {
                         .signed(charter.parent().orElseThrow(), charter.attempt(), draft.charter.hash()));
             } catch (IOException e) {
                 throw new IdentityException(
-                        Kind.STORAGE, "It cannot be kept what is signed: %s".formatted(e.getMessage()), e);
+                        Kind.STORAGE,
+                        "The record of signed charters cannot be stored: %s".formatted(e.getMessage()),
+                        e);
             }
         }
     }
@@ -328,7 +330,7 @@ public final class CharterSigning {
             }
         } catch (IOException e) {
             throw new IdentityException(
-                    Kind.STORAGE, "What this node signs cannot be kept: %s".formatted(e.getMessage()), e);
+                    Kind.STORAGE, "The signed charter cannot be stored: %s".formatted(e.getMessage()), e);
         }
         Outcome outcome = documents.say(items.getFirst());
         items.stream().skip(1).forEach(documents::say);
@@ -357,7 +359,8 @@ public final class CharterSigning {
         if (found.size() != 1) {
             throw new IdentityException(
                     Kind.NOT_FOUND,
-                    "%d charters begin with %s, of which %d digits at least are needed; `network charter log` shows them."
+                    ("%d charters begin with %s. Give at least %d digits of one hash; `network charter"
+                                    + " log` lists them.")
                             .formatted(found.size(), hash, LEAST_PREFIX));
         }
         return found.getFirst();

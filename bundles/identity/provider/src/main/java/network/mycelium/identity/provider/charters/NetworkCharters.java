@@ -149,8 +149,8 @@ public final class NetworkCharters implements Charters {
     private Proposal say(CharterSigning.Draft draft, List<String> codes) throws IdentityException {
         Outcome outcome = signing.say(draft, codes);
         Proposal proposal = state(draft.charter().hash())
-                .orElseThrow(() ->
-                        new IdentityException(Kind.DENIED, "The charter is not kept here: %s.".formatted(outcome)));
+                .orElseThrow(() -> new IdentityException(
+                        Kind.DENIED, "This node did not accept the charter: %s.".formatted(outcome)));
         audit.append(
                 clock.instant(),
                 "charter",
@@ -200,7 +200,7 @@ public final class NetworkCharters implements Charters {
         try {
             documents.pin(new Pin(charter.content().version(), charter.hash()));
         } catch (IOException e) {
-            throw new IdentityException(Kind.STORAGE, "The pin cannot be kept: %s".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.STORAGE, "The pin cannot be stored: %s".formatted(e.getMessage()), e);
         }
         audit.append(clock.instant(), "pin", charter.hash().toString());
     }
@@ -222,7 +222,9 @@ public final class NetworkCharters implements Charters {
                 documents.codeChecked(clock.instant());
             } catch (IOException e) {
                 throw new IdentityException(
-                        Kind.STORAGE, "It cannot be kept that a code was shown: %s".formatted(e.getMessage()), e);
+                        Kind.STORAGE,
+                        "The time of the recovery code check cannot be stored: %s".formatted(e.getMessage()),
+                        e);
             }
         }
         return known;
@@ -257,11 +259,11 @@ public final class NetworkCharters implements Charters {
         }
         if (charter == null) {
             throw new IdentityException(
-                    Kind.INVALID, "There is no charter in it; `network proposals import` takes statements.");
+                    Kind.INVALID, "The file contains no charter. Import statements with `network import-proposal`.");
         }
         return state(charter)
                 .orElseThrow(() -> new IdentityException(
-                        Kind.INVALID, "The exported charter does not follow the one that holds here."));
+                        Kind.INVALID, "The exported charter does not follow this node's current charter."));
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class CharterCheck implements HealthCheck {
             problems.add(new Problem(
                     "this node's clock is %s %s the other members'"
                             .formatted(rounded(ahead.abs()), ahead.isNegative() ? "behind" : "ahead of"),
-                    "set the machine's clock, by NTP"));
+                    "synchronise the host's clock with NTP"));
         }
     }
 
@@ -116,8 +116,8 @@ public final class CharterCheck implements HealthCheck {
         Duration age = Duration.between(office.codeChecked(), clock.instant());
         if (!charter.recovery().isEmpty() && age.compareTo(CODES) > 0) {
             problems.add(new Problem(
-                    "nobody has shown this node a recovery code for %d days".formatted(age.toDays()),
-                    "see that you have it, by `network charter check-code`"));
+                    "no recovery code was verified on this node for %d days".formatted(age.toDays()),
+                    "verify your code with `network charter check-code`"));
         }
     }
 }

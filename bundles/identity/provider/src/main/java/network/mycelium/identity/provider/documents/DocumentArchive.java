@@ -79,7 +79,7 @@ final class DocumentArchive {
             try {
                 take(Kept.parse(each));
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "something else than a document on disk is left out: {0}", e.getMessage());
+                LOG.log(Level.WARNING, "an invalid record in the document archive is skipped: {0}", e.getMessage());
             }
         }
         // What was said before the pinned charter lies before it.
@@ -116,7 +116,7 @@ final class DocumentArchive {
                     store.item(document).ifPresent(item -> items.add(new Kept(arrived.get(document), item).toBytes())));
             file.append(items);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "new documents cannot be kept", e);
+            LOG.log(Level.WARNING, "new documents cannot be stored", e);
         }
     }
 

@@ -61,7 +61,12 @@ public final class DocumentFile {
         damaged += in.remaining();
         if (damaged > 0) {
             Path aside = file.resolveSibling(file.getFileName() + ".damaged");
-            LOG.log(Level.WARNING, "{0}: {1} damaged bytes are left out; it was kept as {2}", file, damaged, aside);
+            LOG.log(
+                    Level.WARNING,
+                    "{0}: skipped {1} damaged bytes; the original file is saved as {2}",
+                    file,
+                    damaged,
+                    aside);
             AtomicFiles.writePrivate(aside, in.array());
             rewrite(found);
         } else {

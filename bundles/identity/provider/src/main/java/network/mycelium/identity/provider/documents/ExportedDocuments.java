@@ -32,22 +32,22 @@ public final class ExportedDocuments {
         if (file.length > MAX_SIZE) {
             throw new IdentityException(
                     Kind.INVALID,
-                    "That was not exported: it has %d bytes, more than %d.".formatted(file.length, MAX_SIZE));
+                    "Invalid export file: it has %d bytes, and the limit is %d.".formatted(file.length, MAX_SIZE));
         }
         List<Item> items = new ArrayList<>();
         try {
             var in = new ProtoReader(file);
             for (int field; (field = in.next()) != 0; ) {
                 if (field != 1 || items.size() == MAX_ITEMS) {
-                    throw new IllegalArgumentException("there is something unknown in it, or too much");
+                    throw new IllegalArgumentException("it has an unknown field or too many documents");
                 }
                 items.add(Item.parse(in.bytes()));
             }
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That was not exported: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid export file: %s.".formatted(e.getMessage()), e);
         }
         if (items.isEmpty()) {
-            throw new IdentityException(Kind.INVALID, "That was not exported: it is empty.");
+            throw new IdentityException(Kind.INVALID, "Invalid export file: it is empty.");
         }
         return items;
     }
@@ -73,7 +73,7 @@ public final class ExportedDocuments {
             }
         }
         if (signed == null) {
-            throw new IdentityException(Kind.INVALID, "There is no charter in it.");
+            throw new IdentityException(Kind.INVALID, "The file contains no charter.");
         }
         return new ExportedCharter(
                 file(items),

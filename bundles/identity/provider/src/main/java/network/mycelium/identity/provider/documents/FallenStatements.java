@@ -43,7 +43,7 @@ public final class FallenStatements {
             try {
                 all.add(read(each));
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "a statement in {0} is left out: {1}", path, e.getMessage());
+                LOG.log(Level.WARNING, "a statement in {0} is skipped: {1}", path, e.getMessage());
             }
         }
     }

@@ -43,7 +43,7 @@ import network.mycelium.libp2p.Topic;
 public final class NetworkDocuments {
     private static final Logger LOG = System.getLogger(NetworkDocuments.class.getName());
     /// How long one peer's documents are waited for while their signatures are checked.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /// Longer documents are not told by gossip: the next comparison brings them.
     private static final int MAX_GOSSIP = 512 << 10;
 
@@ -68,7 +68,7 @@ public final class NetworkDocuments {
     /// @param clocks of the members that are connected, in milliseconds
     public NetworkDocuments(
             Document<Genesis> genesis,
-            Path folder,
+            Path directory,
             NodeSigner signer,
             InstantSource clock,
             Supplier<Collection<Long>> clocks)
@@ -76,12 +76,12 @@ public final class NetworkDocuments {
         this.genesis = genesis;
         this.clock = clock;
         this.viewClock = new ViewClock(clock, clocks);
-        this.state = new NetworkState(folder.resolve(CHARTER));
-        var fallen = new FallenStatements(folder.resolve("fallen"));
+        this.state = new NetworkState(directory.resolve(CHARTER));
+        var fallen = new FallenStatements(directory.resolve("fallen"));
         this.store = new DocumentStore(genesis, signer.check());
         state.pin().ifPresent(store::pin);
         store.onceForgotten(state.onceForgotten());
-        this.archive = new DocumentArchive(folder.resolve(DOCUMENTS), store, clock);
+        this.archive = new DocumentArchive(directory.resolve(DOCUMENTS), store, clock);
         archive.load();
         this.shown = new ShownStatements(store, archive, fallen, clock);
         this.credentials = new MemberCredentials(store, state, NodeSigner.peer(signer.key()));
@@ -100,10 +100,10 @@ public final class NetworkDocuments {
     /// Writes the documents of a node that begins.
     ///
     /// @param now in milliseconds
-    public static void keep(Path folder, List<byte[]> items, Optional<Pin> pin, long now) throws IOException {
-        DocumentArchive.write(folder.resolve(DOCUMENTS), items, now);
+    public static void keep(Path directory, List<byte[]> items, Optional<Pin> pin, long now) throws IOException {
+        DocumentArchive.write(directory.resolve(DOCUMENTS), items, now);
         if (pin.isPresent()) {
-            new NetworkState(folder.resolve(CHARTER)).pin(pin.get());
+            new NetworkState(directory.resolve(CHARTER)).pin(pin.get());
         }
     }
 
@@ -165,7 +165,7 @@ public final class NetworkDocuments {
     /// @return how many were new
     /// @throws IOException if the peer, which is disconnected then, sent too many bad signatures
     public int takeAll(Collection<byte[]> items, Sender from) throws IOException {
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long until = System.nanoTime() + TIMEOUT.toNanos();
         List<Hash> news = new ArrayList<>();
         List<Statement> changes;
         try {
@@ -211,7 +211,7 @@ public final class NetworkDocuments {
             Outcome outcome = take(bytes, Sender.member("a file"));
             if (outcome instanceof Outcome.Refused(String why)) {
                 throw new IdentityException(
-                        IdentityException.Kind.INVALID, "What was exported is refused: %s.".formatted(why));
+                        IdentityException.Kind.INVALID, "The exported document is refused: %s.".formatted(why));
             }
             publish(outcome);
         }

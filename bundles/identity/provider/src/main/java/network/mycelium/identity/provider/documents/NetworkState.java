@@ -35,7 +35,7 @@ final class NetworkState {
         try {
             file.read().forEach(each -> load(new ProtoReader(each)));
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "{0} is damaged; the pin in it is forgotten: {1}", path, e.getMessage());
+            LOG.log(Level.WARNING, "{0} is damaged, so its pinned charter is ignored: {1}", path, e.getMessage());
         }
     }
 

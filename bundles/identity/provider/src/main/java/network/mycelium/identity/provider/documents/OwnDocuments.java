@@ -56,7 +56,7 @@ public final class OwnDocuments {
             try {
                 keep(Own.parse(each));
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "something else in {0} is left out: {1}", path, e.getMessage());
+                LOG.log(Level.WARNING, "an invalid record in {0} is skipped: {1}", path, e.getMessage());
             }
         }
         if (forget(now)) {

@@ -32,7 +32,7 @@ public final class SignerFile {
                 memory = parse(each);
             } catch (IllegalArgumentException e) {
                 // Nothing is signed before this node has compared with another one, so it learns most of it again.
-                LOG.log(Level.WARNING, "{0} is damaged, what it held is forgotten: {1}", path, e.getMessage());
+                LOG.log(Level.WARNING, "{0} is damaged and is ignored: {1}", path, e.getMessage());
             }
         }
     }

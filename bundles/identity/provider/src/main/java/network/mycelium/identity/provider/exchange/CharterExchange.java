@@ -35,7 +35,7 @@ public final class CharterExchange {
 
     private static final int MAX_LARGE = 8;
     private static final Semaphore LARGE = new Semaphore(MAX_LARGE);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// What the two have in common at the end.
     enum Common {
@@ -74,7 +74,7 @@ public final class CharterExchange {
         try {
             return exchange.run(from);
         } catch (IllegalArgumentException e) {
-            throw new IOException("The peer compares charters in a way that is not understood", e);
+            throw new IOException("The peer sent an invalid charter sync message", e);
         }
     }
 
@@ -133,8 +133,8 @@ public final class CharterExchange {
 
     private static void awaitTurn() throws IOException {
         try {
-            if (!LARGE.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException("Too many peers compare long chains of charters at once");
+            if (!LARGE.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException("Too many peers are syncing long chains of charters at once");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

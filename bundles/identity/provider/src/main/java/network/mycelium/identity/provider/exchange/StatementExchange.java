@@ -44,7 +44,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private static final int MAX_ANSWER = MAX_ITEMS + MAX_SUMMARY;
     /// Comparisons that others begin, one at a time for each: a message of one is held in memory whole.
     static final int AT_ONCE = 4;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
@@ -124,7 +124,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
 
     private void compare(Connection connection) {
         try (Stream stream = connection.open(PROTOCOL)) {
-            stream.timeout(PATIENCE);
+            stream.timeout(TIMEOUT);
             boolean synced = switch (common(stream, true)) {
                 case NOTHING -> false;
                 case CHARTERS -> exchange(stream);
@@ -134,7 +134,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
                 compared.run();
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "no comparison of statements with {0}: {1}", connection.peer(), e.getMessage());
+            LOG.log(Level.DEBUG, "the sync of statements with {0} failed: {1}", connection.peer(), e.getMessage());
         }
     }
 
@@ -162,11 +162,11 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     public void handle(Stream stream) throws IOException {
         PeerId peer = stream.peer();
         if (!comparing.add(peer)) {
-            throw new IOException(peer + " compares statements already");
+            throw new IOException(peer + " is already syncing statements");
         }
         try {
-            if (!turns.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException("Too many members compare statements at once");
+            if (!turns.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException("Too many members are syncing statements at once");
             }
             try {
                 answer(stream);
@@ -182,7 +182,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     }
 
     private void answer(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         try {
             boolean synced = switch (common(stream, false)) {
                 case NOTHING -> false;
@@ -193,7 +193,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
                 compared.run();
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException("The peer compares statements in a way that is not understood", e);
+            throw new IOException("The peer sent an invalid statement sync message", e);
         }
     }
 

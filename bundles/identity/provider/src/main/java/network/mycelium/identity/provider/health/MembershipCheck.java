@@ -21,7 +21,7 @@ public final class MembershipCheck implements HealthCheck {
     /// How long loading the network's documents may take after a start.
     private static final Duration STARTUP = Duration.ofSeconds(60);
 
-    private final Path folder;
+    private final Path directory;
     private final long started = System.nanoTime();
 
     // Only while the node is in a network.
@@ -30,7 +30,7 @@ public final class MembershipCheck implements HealthCheck {
 
     @Activate
     public MembershipCheck(BundleContext context) {
-        this.folder = Path.of(context.getProperty("mycelium.home"), "state", "network");
+        this.directory = Path.of(context.getProperty("mycelium.home"), "state", "network");
     }
 
     @Override
@@ -44,15 +44,15 @@ public final class MembershipCheck implements HealthCheck {
         if (there != null) {
             return MembershipProblems.of(there.report(), Instant.now());
         }
-        if (Files.notExists(folder.resolve("genesis"))) {
-            return new Finding(new LeaveRecord(folder).text().orElse("in no network"), List.of());
+        if (Files.notExists(directory.resolve("genesis"))) {
+            return new Finding(new LeaveRecord(directory).text().orElse("in no network"), List.of());
         }
         return new Finding(
                 "loading the network",
                 System.nanoTime() - started < STARTUP.toNanos()
                         ? List.of()
                         : List.of(new Problem(
-                                "this node belongs to a network, but cannot load it from " + folder,
+                                "this node belongs to a network, but cannot load it from " + directory,
                                 "see `node log --level ERROR` for the cause")));
     }
 }

@@ -50,7 +50,7 @@ public final class RecoveryKey {
         try {
             return new RecoveryKey(RecoveryCode.parse(code).seed());
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That is no recovery code: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid recovery code: %s.".formatted(e.getMessage()), e);
         }
     }
 
@@ -93,7 +93,7 @@ public final class RecoveryKey {
         @Override
         public void nextBytes(byte[] into) {
             if (into.length != bytes.length) {
-                throw new IllegalStateException("A seed of %d bytes is asked for".formatted(into.length));
+                throw new IllegalStateException("Unexpected request for a seed of %d bytes".formatted(into.length));
             }
             System.arraycopy(bytes, 0, into, 0, into.length);
         }

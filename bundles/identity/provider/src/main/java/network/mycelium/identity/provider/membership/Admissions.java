@@ -62,7 +62,7 @@ final class Admissions {
             audit.append(clock.instant(), "admit", "%s as %s, by a decision".formatted(admission.key(), terms.name()));
             return true;
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "the admission of {0} is not understood: {1}", admission.key(), e.getMessage());
+            LOG.log(Level.WARNING, "the admission of {0} is invalid: {1}", admission.key(), e.getMessage());
             return true;
         } catch (IdentityException e) {
             LOG.log(Level.WARNING, "{0} is not certified: {1}", admission.key(), e.getMessage());

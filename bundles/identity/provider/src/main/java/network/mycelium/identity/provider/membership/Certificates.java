@@ -160,7 +160,7 @@ public final class Certificates {
         Key key = state.key()
                 .orElseThrow(() -> new IdentityException(
                         Kind.STATE,
-                        "Two keys claim to follow one of %s: say which is right with `network recover %s PEER`."
+                        "Two keys claim to replace a key of %s. Choose one with `network recover %s PEER`."
                                 .formatted(state.member().name(), state.member().name())));
         return follow(state, key);
     }
@@ -171,8 +171,7 @@ public final class Certificates {
                 .read(holding -> holding.holds(Register.member(id.toString())).map(Held::statement))
                 .flatMap(network.mycelium.identity.core.document.Statement::member)
                 .filter(Member::revoked)
-                .orElseThrow(() -> new IdentityException(
-                        Kind.NOT_FOUND, "%s is nobody whose membership was taken back.".formatted(id)));
+                .orElseThrow(() -> new IdentityException(Kind.NOT_FOUND, "%s is not a revoked member.".formatted(id)));
         Key key = freshFor(next);
         String name = before.name().isEmpty() ? "member-" + id.brief() : before.name();
         checkName(name, next);
@@ -284,7 +283,7 @@ public final class Certificates {
                 memory.set(before.ended(keys));
             } catch (IOException e) {
                 throw new IdentityException(
-                        Kind.STORAGE, "It cannot be kept which keys ended: %s".formatted(e.getMessage()), e);
+                        Kind.STORAGE, "The list of replaced keys cannot be stored: %s".formatted(e.getMessage()), e);
             }
         }
     }

@@ -12,7 +12,7 @@ import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
-import network.mycelium.identity.provider.documents.PatientIntake;
+import network.mycelium.identity.provider.documents.ThrottledIntake;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.view.MemberView;
 
@@ -34,20 +34,21 @@ public final class CheckedWelcome {
             throws IdentityException {
         Document<Genesis> genesis = genesis(welcome.genesis());
         if (!genesis.hash().equals(ticket.network())) {
-            throw invalid("The node that was asked speaks for another network than the ticket does");
+            throw invalid("The ticket's issuer belongs to a different network than the ticket names");
         }
         var welcomed = new CheckedWelcome(new DocumentStore(genesis, signer.check()), ticket.tip(), clock);
         welcomed.store.pin(ticket.tip());
-        PatientIntake.take(welcomed.store, welcome.documents(), ticket.issuer().toString(), clock);
+        ThrottledIntake.take(
+                welcomed.store, welcome.documents(), ticket.issuer().toString(), clock);
         if (!welcomed.store.path().contains(ticket.tip().charter())) {
-            throw invalid("The charter that the ticket names is not among those that came for it");
+            throw invalid("The ticket's issuer did not send the charter that the ticket names");
         }
         long now = clock.millis();
         if (!welcomed.store.holding().isOperator(Key.of(ticket.issuer()))) {
-            throw invalid("The issuer of the ticket is no operator");
+            throw invalid("The issuer of the ticket is not an operator");
         }
         if (!new MemberView(welcomed.store.holding(), now).isMember(NodeSigner.peer(signer.key()))) {
-            throw invalid("The certificate that came for the ticket is not valid");
+            throw invalid("The ticket's issuer sent an invalid certificate");
         }
         return welcomed;
     }
@@ -56,7 +57,7 @@ public final class CheckedWelcome {
         try {
             return Document.genesis(bytes);
         } catch (IllegalArgumentException e) {
-            throw invalid("The genesis document is not understood: " + e.getMessage());
+            throw invalid("The genesis document is invalid: " + e.getMessage());
         }
     }
 
@@ -66,7 +67,7 @@ public final class CheckedWelcome {
 
     /// Writes it to the disk of a node that belongs to no network yet; the genesis document comes last, by the
     /// caller.
-    public void keep(Path folder) throws IOException {
-        NetworkDocuments.keep(folder, store.everything(), Optional.of(pin), clock.millis());
+    public void keep(Path directory) throws IOException {
+        NetworkDocuments.keep(directory, store.everything(), Optional.of(pin), clock.millis());
     }
 }

@@ -38,8 +38,7 @@ public final class DecidedMembers implements MemberDecisions {
     public Statement exclude(PeerId member, String reason, byte[] evidence, Duration life) throws IdentityException {
         if (documents.read(holding -> holding.isOperator(Key.of(member)))) {
             throw new IdentityException(
-                    Kind.DENIED,
-                    "%s is an operator, by the charter: `network charter remove` takes it out.".formatted(member));
+                    Kind.DENIED, "%s is an operator. Remove it with `network charter remove`.".formatted(member));
         }
         return say(member, reason, evidence, false, life);
     }
@@ -66,7 +65,9 @@ public final class DecidedMembers implements MemberDecisions {
             throws IdentityException {
         if (access == Access.FULL) {
             throw new IdentityException(
-                    Kind.INVALID, "Nobody is let in as an operator: `network charter add NAME` makes one of a member.");
+                    Kind.INVALID,
+                    "A node cannot be admitted as an operator. Admit it as a member, then run `network"
+                            + " charter add NAME`.");
         }
         certificates.checkAdmissible(peer, name);
         Member certificate;

@@ -60,13 +60,14 @@ public final class Invitations implements JoinProtocol.Issuer {
     public String invite(Invitation invitation) throws IdentityException {
         if (!isOperator()) {
             throw new IdentityException(
-                    Kind.DENIED, "This node is no operator of %s: ask one to invite.".formatted(networkName()));
+                    Kind.DENIED,
+                    "This node is not an operator of %s. Ask an operator for a ticket.".formatted(networkName()));
         }
         if (invitation.uses() < 1
                 || !invitation.life().isPositive()
                 || invitation.life().compareTo(MAX_TICKET_LIFE) > 0) {
             throw new IdentityException(
-                    Kind.INVALID, "A ticket is good for one use or more, and for some time, a year at most.");
+                    Kind.INVALID, "A ticket requires at least one use, and a positive lifetime of at most one year.");
         }
         Instant now = clock.instant();
         CertificateTerms terms = terms(invitation);
@@ -110,7 +111,7 @@ public final class Invitations implements JoinProtocol.Issuer {
         // Check the ticket first, so that a peer with a foreign ticket learns nothing else.
         tickets.check(ticket, documents.genesis().hash(), clock.instant());
         if (!isOperator()) {
-            throw new IdentityException(Kind.DENIED, "The node that made the ticket is no operator any more");
+            throw new IdentityException(Kind.DENIED, "The ticket's issuer is no longer an operator");
         }
         if (!documents.path().contains(ticket.tip().charter())) {
             throw new IdentityException(

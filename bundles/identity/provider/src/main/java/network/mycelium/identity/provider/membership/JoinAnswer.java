@@ -38,7 +38,7 @@ record JoinAnswer(String refused, byte[] genesis, List<byte[]> items) {
             }
         }
         if (!refused.isEmpty() && (genesis.length > 0 || !items.isEmpty())) {
-            throw new IllegalArgumentException("The answer lets somebody in and refuses him: " + refused);
+            throw new IllegalArgumentException("The response both admits and refuses the node: " + refused);
         }
         return new JoinAnswer(refused, genesis, items);
     }

@@ -15,7 +15,7 @@ public final class JoinProtocol {
     public static final String PROTOCOL = "/mycelium/join/2.0.0";
     private static final int MAX_REQUEST = Tickets.MAX_SIZE + 1024;
     private static final int MAX_ANSWER = 64 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// What a ticket is exchanged for.
     ///
@@ -32,7 +32,7 @@ public final class JoinProtocol {
     private JoinProtocol() {}
 
     public static void answer(Stream stream, Issuer issuer) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         JoinAnswer answer;
         try {
             JoinRequest request = JoinRequest.parse(Delimited.read(stream.input(), MAX_REQUEST));
@@ -48,7 +48,7 @@ public final class JoinProtocol {
 
     public static Welcome ask(Connection connection, String ticket, String name) throws IdentityException {
         try (Stream stream = connection.open(PROTOCOL)) {
-            stream.timeout(PATIENCE);
+            stream.timeout(TIMEOUT);
             Delimited.write(stream, new JoinRequest(ticket, name).toBytes());
             JoinAnswer answer = JoinAnswer.parse(Delimited.read(stream.input(), MAX_ANSWER));
             if (!answer.refused().isEmpty()) {
@@ -58,7 +58,7 @@ public final class JoinProtocol {
         } catch (IOException | IllegalArgumentException e) {
             throw new IdentityException(
                     Kind.UNREACHABLE,
-                    "%s did not answer to the ticket: %s. Try again.".formatted(connection.peer(), e.getMessage()),
+                    "%s did not respond to the ticket: %s. Try again.".formatted(connection.peer(), e.getMessage()),
                     e);
         }
     }

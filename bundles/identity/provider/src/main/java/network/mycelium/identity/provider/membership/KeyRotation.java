@@ -45,8 +45,8 @@ public final class KeyRotation {
     }
 
     /// @param directory the network's directory
-    public KeyRotation(Path folder, NodeSigner present, NetworkDocuments documents) {
-        this.file = folder.resolve("rotation");
+    public KeyRotation(Path directory, NodeSigner present, NetworkDocuments documents) {
+        this.file = directory.resolve("rotation");
         this.present = present;
         this.documents = documents;
     }
@@ -57,7 +57,7 @@ public final class KeyRotation {
         if (!documents.view(view -> view.isMember(self))) {
             throw new IdentityException(
                     Kind.DENIED,
-                    "This node is no member of %s any more."
+                    "This node is no longer a member of %s."
                             .formatted(documents.genesis().content().name()));
         }
         Optional<MemberState> state = documents
@@ -104,7 +104,7 @@ public final class KeyRotation {
             try {
                 finish(Files.readAllBytes(file));
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "{0} is damaged and void: {1}", file, e.getMessage());
+                LOG.log(Level.WARNING, "{0} is damaged and is ignored: {1}", file, e.getMessage());
                 Files.delete(file);
             }
         }

@@ -16,8 +16,8 @@ public final class LeaveRecord {
     private final Path file;
 
     /// @param directory the network's directory
-    public LeaveRecord(Path folder) {
-        this.file = folder.resolveSibling(folder.getFileName() + "-left");
+    public LeaveRecord(Path directory) {
+        this.file = directory.resolveSibling(directory.getFileName() + "-left");
     }
 
     public void write(String network, Instant now) throws IOException {

@@ -122,7 +122,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     private void dropIfDead(Connection connection) {
         try {
             if (isDead(host, connection)) {
-                LOG.log(Level.DEBUG, "{0} does not answer; its connection is dropped", connection.peer());
+                LOG.log(Level.DEBUG, "{0} does not respond; its connection is closed", connection.peer());
                 connection.close();
             }
         } finally {
@@ -173,7 +173,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
             try {
                 host.connect(peer, List.copyOf(known));
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "{0} is not reached: {1}", peer, e.getMessage());
+                LOG.log(Level.DEBUG, "{0} is unreachable: {1}", peer, e.getMessage());
                 if (isRefused(e)) {
                     presence.refused(peer);
                 }

@@ -57,7 +57,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     private static final byte[] TYPE = {};
     private static final int MAX_HELLO = 256;
     private static final int MAX_PROOF = 256 << 10;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REFUSAL_SHOWN = Duration.ofMinutes(1);
 
     private final byte[] network;
@@ -93,7 +93,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             return;
         }
         try {
-            waiting(connection).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            waiting(connection).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new Libp2pException(Kind.REFUSED, connection.peer() + " did not prove that it is a member", e);
         } catch (InterruptedException e) {
@@ -109,9 +109,10 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             return "%s did not prove that it is a member: %s".formatted(connection.peer(), e.getMessage());
         }
         return switch (known.kind()) {
-            case UNSUPPORTED -> connection.peer() + " belongs to no network, this node does";
+            case UNSUPPORTED -> connection.peer() + " belongs to no network, but this node does";
             case RESET, CLOSED ->
-                connection.peer() + " refused this node: it is of another network, or takes this node for no member";
+                connection.peer()
+                        + " refused this node: it belongs to another network, or does not list this node as a member";
             default -> e.getMessage();
         };
     }
@@ -146,11 +147,11 @@ public final class MembershipProof implements Admission, ProtocolHandler {
 
     /// The connection of somebody who only came to join.
     public void isOver(Connection connection) {
-        waiting(connection).completeExceptionally(new IOException("It came to join"));
+        waiting(connection).completeExceptionally(new IOException("The peer connected only to join"));
     }
 
     private void prove(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         boolean first = stream.connection().outbound();
         byte[] mine = new byte[Hello.NONCE];
         random.nextBytes(mine);
@@ -194,7 +195,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             Connection connection = stream.connection();
             return theirs.isOf(network, connection.binding(), !connection.outbound()) ? theirs.nonce() : null;
         } catch (IllegalArgumentException e) {
-            throw new IOException("The peer greets in a way that is not understood", e);
+            throw new IOException("The peer sent an invalid membership handshake", e);
         }
     }
 
@@ -225,13 +226,13 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             }
             documents.takeAll(told.items(), Sender.stranger(stream.peer().toString()));
         } catch (IllegalArgumentException e) {
-            throw refused(stream, "its proof is not understood: " + e.getMessage());
+            throw refused(stream, "its proof is invalid: " + e.getMessage());
         }
         if (!documents.view(view -> view.isMember(stream.peer()))) {
             if (!stream.connection().outbound()) {
                 explain(stream, told);
             }
-            throw refused(stream, "it is no member, or not any more");
+            throw refused(stream, "it is not a member");
         }
         refusedBy.remove(stream.peer());
     }
@@ -274,7 +275,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
                                 documents
                                         .rejection()
                                         .map(Rejection::reason)
-                                        .orElse("it takes this node for no member")));
+                                        .orElse("it does not list this node as a member")));
     }
 
     private static Libp2pException refused(Stream stream, String why) {

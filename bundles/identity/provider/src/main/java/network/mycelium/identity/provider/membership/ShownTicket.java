@@ -24,8 +24,8 @@ public record ShownTicket(Ticket ticket, String text) {
         String shown = lines.ticket()
                 .orElseThrow(() -> new IdentityException(
                         Kind.INVALID,
-                        "That seed spore has no ticket in it: ask an operator for one (`network invite`), and give"
-                                + " both."));
+                        "That seed spore contains no ticket. Ask an operator for one (`network invite`), and"
+                                + " give both."));
         Ticket ticket = Tickets.read(envelopes, shown);
         if (lines.envelope().isPresent()) {
             SignedSeed seed = SignedSeed.open(envelopes, lines.envelope().get()).of(ticket.network());

@@ -80,7 +80,7 @@ public record Ticket(
             }
         }
         if (!MemberNames.isPrintable(name)) {
-            throw new IllegalArgumentException("it names a network that cannot be shown");
+            throw new IllegalArgumentException("its network name is not printable");
         }
         return new Ticket(
                 name,

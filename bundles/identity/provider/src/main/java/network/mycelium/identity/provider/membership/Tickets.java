@@ -100,7 +100,9 @@ public final class Tickets {
         }
         if (!text.startsWith(PREFIX) || text.length() > MAX_SIZE) {
             throw new IdentityException(
-                    Kind.INVALID, "That is no ticket: one begins with %s. Was it copied whole?".formatted(PREFIX));
+                    Kind.INVALID,
+                    "Invalid ticket: expected it to begin with %s. Check that it was copied completely."
+                            .formatted(PREFIX));
         }
         try {
             var opened = envelopes.open(DOMAIN, Base64.getUrlDecoder().decode(text.substring(PREFIX.length())));
@@ -108,7 +110,8 @@ public final class Tickets {
         } catch (IllegalArgumentException e) {
             throw new IdentityException(
                     Kind.INVALID,
-                    "The ticket is damaged or forged: %s. Was it copied whole?".formatted(e.getMessage()),
+                    "The ticket is damaged or forged: %s. Check that it was copied completely."
+                            .formatted(e.getMessage()),
                     e);
         }
     }
@@ -116,7 +119,7 @@ public final class Tickets {
     /// @throws IdentityException DENIED if it is not this node's, or has expired
     public void check(Ticket ticket, Hash network, Instant now) throws IdentityException {
         if (!ticket.issuer().equals(envelopes.self()) || !ticket.network().equals(network)) {
-            throw new IdentityException(Kind.DENIED, "The ticket was made by another node or for another network");
+            throw new IdentityException(Kind.DENIED, "The ticket was issued by another node or for another network");
         }
         if (ticket.expires().isBefore(now)) {
             throw new IdentityException(
@@ -158,7 +161,7 @@ public final class Tickets {
         try {
             AtomicFiles.writePrivate(file, lines.toString().getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            throw new IdentityException(Kind.STORAGE, "The tickets cannot be kept in %s: %s".formatted(file, e), e);
+            throw new IdentityException(Kind.STORAGE, "The tickets cannot be stored in %s: %s".formatted(file, e), e);
         }
     }
 }

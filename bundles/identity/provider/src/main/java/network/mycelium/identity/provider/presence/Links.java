@@ -17,7 +17,7 @@ import network.mycelium.libp2p.PeerId;
 /// A link to each member that is connected: one stream out, as long as the connection lives. Thread-safe.
 final class Links implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Links.class.getName());
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// Told when a link is there, and when it ended; each on a thread of the link.
     interface Listener {
@@ -84,7 +84,7 @@ final class Links implements AutoCloseable {
 
     /// Waits a while for the other direction of what a peer opened.
     synchronized void await(PeerId peer) throws IOException, InterruptedException {
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long until = System.nanoTime() + TIMEOUT.toNanos();
         while (!open.containsKey(peer)) {
             long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
             if (left <= 0 || closed) {

@@ -26,9 +26,9 @@ final class MemberTombstones {
     private final Map<PeerId, Version> dead = new LinkedHashMap<>();
 
     /// @param directory contains the files `heard` and `runs`
-    MemberTombstones(Path folder) {
-        this.words = folder.resolve("heard");
-        this.runs = folder.resolve("runs");
+    MemberTombstones(Path directory) {
+        this.words = directory.resolve("heard");
+        this.runs = directory.resolve("runs");
         read();
     }
 
@@ -91,7 +91,7 @@ final class MemberTombstones {
             try {
                 before = Long.parseLong(new String(Files.readAllBytes(runs), StandardCharsets.US_ASCII).strip());
             } catch (NumberFormatException e) {
-                LOG.log(Level.WARNING, "{0} is damaged, the clock counts: {1}", runs, e.getMessage());
+                LOG.log(Level.WARNING, "{0} is damaged, so the clock is used instead: {1}", runs, e.getMessage());
             }
         }
         long run = Math.max(now, before + 1);

@@ -55,7 +55,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             Host host,
             Roster roster,
             AuditHeads heads,
-            Path folder,
+            Path directory,
             InstantSource clock,
             Supplier<Timing> timing,
             Supplier<byte[]> telling,
@@ -68,7 +68,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         this.telling = telling;
         this.listener = listener;
         this.told = telling.get();
-        this.memberTombstones = new MemberTombstones(folder);
+        this.memberTombstones = new MemberTombstones(directory);
         this.streams = new SwimStreams(peer -> roster.isMember(RingPosition.of(peer)), heads, clock, this);
         this.swim = new Swim(
                 RingPosition.of(host.id()),

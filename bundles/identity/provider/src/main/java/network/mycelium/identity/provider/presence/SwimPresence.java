@@ -35,7 +35,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
 
     private final Host host;
     private final Roster roster;
-    private final Tellings tellings = new Tellings();
+    private final MemberMetadataCache tellings = new MemberMetadataCache();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile byte[] report = {};
     private volatile boolean leaving;
@@ -50,14 +50,14 @@ public final class SwimPresence implements Presence, AutoCloseable {
             Supplier<Collection<PeerId>> members,
             Envelopes envelopes,
             AuditHeads heads,
-            Path folder,
+            Path directory,
             InstantSource clock,
             Supplier<Timing> timing)
             throws IOException {
         this.host = host;
         this.roster = new Roster(envelopes, members);
-        this.driver = new SwimDriver(host, roster, heads, folder, clock, timing, this::telling, this::tell);
-        this.departures = new Departures(folder.resolve("left"));
+        this.driver = new SwimDriver(host, roster, heads, directory, clock, timing, this::telling, this::tell);
+        this.departures = new Departures(directory.resolve("left"));
     }
 
     /// A member that has just left is disconnected, which tells it that its word is stored.

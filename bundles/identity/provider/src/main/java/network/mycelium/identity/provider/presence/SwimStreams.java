@@ -94,7 +94,7 @@ public final class SwimStreams implements ProtocolHandler, ConnectionListener, L
             before.reset();
         }
         if (closed) {
-            throw new IOException("This node leaves");
+            throw new IOException("This node is leaving");
         }
         try {
             connected(stream.connection());
@@ -103,7 +103,7 @@ public final class SwimStreams implements ProtocolHandler, ConnectionListener, L
                 receive(peer, next);
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException(peer + " speaks of members in a way that is not understood", e);
+            throw new IOException(peer + " sent an invalid membership message", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("The thread was interrupted", e);

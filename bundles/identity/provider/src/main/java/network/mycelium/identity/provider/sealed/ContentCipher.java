@@ -38,7 +38,7 @@ final class ContentCipher {
     /// @throws IllegalArgumentException if it was encrypted under another key, or changed
     static byte[] decrypt(byte[] key, byte[] encrypted) {
         if (encrypted.length < NONCE) {
-            throw new IllegalArgumentException("the content is cut off");
+            throw new IllegalArgumentException("the content is truncated");
         }
         byte[] text = Arrays.copyOfRange(encrypted, NONCE, encrypted.length);
         var in = new ProtoReader(crypt(Cipher.DECRYPT_MODE, key, Arrays.copyOf(encrypted, NONCE), text));

@@ -88,7 +88,7 @@ record SealedContent(Readers readers, byte[] content, List<Box> boxes) {
                 case 1 -> {
                     // Other readers of Protobuf would merge the two, and so let others read it.
                     if (readers != null) {
-                        throw new IllegalArgumentException("it says twice who may read it");
+                        throw new IllegalArgumentException("it has two lists of readers");
                     }
                     readers = readers(in.message());
                 }
@@ -126,7 +126,7 @@ record SealedContent(Readers readers, byte[] content, List<Box> boxes) {
             }
         }
         if (least < 0 || least >= Access.values().length || roles.size() > MAX_NAMES || labels.size() > MAX_NAMES) {
-            throw new IllegalArgumentException("its readers cannot be understood");
+            throw new IllegalArgumentException("its list of readers is invalid");
         }
         return new Readers(Access.values()[(int) least], roles, labels);
     }

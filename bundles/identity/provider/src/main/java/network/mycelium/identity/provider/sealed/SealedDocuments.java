@@ -70,7 +70,7 @@ public final class SealedDocuments implements SealedStatements, AutoCloseable {
         try {
             KINDS.stream().flatMap(kind -> of(kind).stream()).forEach(this::fetch);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "keys to what is sealed could not be fetched; it is tried again", e);
+            LOG.log(Level.WARNING, "fetching the keys of sealed statements failed, and is retried", e);
         }
     }
 
@@ -89,7 +89,7 @@ public final class SealedDocuments implements SealedStatements, AutoCloseable {
         try {
             return Optional.of(SealedContent.parse(statement.body()));
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "the {0} {1} is void: {2}", statement.kind(), statement.key(), e.getMessage());
+            LOG.log(Level.WARNING, "the {0} {1} is invalid: {2}", statement.kind(), statement.key(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -162,7 +162,7 @@ public final class SealedDocuments implements SealedStatements, AutoCloseable {
         if (secret.isEmpty()) {
             if (!keys.mayRead(content, self)) {
                 throw new IdentityException(
-                        Kind.DENIED, "This node is none of the readers of the %s %s.".formatted(kind, key));
+                        Kind.DENIED, "This node is not a reader of the %s %s.".formatted(kind, key));
             }
             secret = keys.ask(statement, content);
         }
@@ -170,7 +170,8 @@ public final class SealedDocuments implements SealedStatements, AutoCloseable {
             return ContentCipher.decrypt(
                     secret.orElseThrow(() -> new IdentityException(
                             Kind.UNREACHABLE,
-                            "This node became a reader of the %s %s after it was said, and no other reader gives it the key now; it goes on asking."
+                            ("This node became a reader of the %s %s after it was published, and no other reader"
+                                            + " has sent it the key yet. The node keeps retrying.")
                                     .formatted(kind, key))),
                     content.content());
         } catch (IllegalArgumentException e) {

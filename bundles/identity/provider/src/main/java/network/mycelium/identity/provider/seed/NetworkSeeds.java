@@ -90,7 +90,7 @@ public final class NetworkSeeds implements SeedSpores {
                     .map(said -> SeedPlaces.parse(said.body()).places())
                     .orElse(List.of());
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "the places of seed spores are not understood: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "the list of seed spore locations is invalid: {0}", e.getMessage());
             return List.of();
         }
     }
@@ -120,7 +120,7 @@ public final class NetworkSeeds implements SeedSpores {
             return SeedLocation.of(place, authorization);
         } catch (IllegalArgumentException e) {
             throw new IdentityException(
-                    Kind.INVALID, "%s is no place on this machine: %s.".formatted(place, e.getMessage()), e);
+                    Kind.INVALID, "%s is not a valid location on this host: %s.".formatted(place, e.getMessage()), e);
         }
     }
 
@@ -134,7 +134,7 @@ public final class NetworkSeeds implements SeedSpores {
 
     private static IdentityException unreachable(URI place, IOException e) {
         return new IdentityException(
-                Kind.UNREACHABLE, "The seed spore at %s is out of reach: %s.".formatted(place, e.getMessage()), e);
+                Kind.UNREACHABLE, "The seed spore at %s is unreachable: %s.".formatted(place, e.getMessage()), e);
     }
 
     private static Optional<SeedText> text(URI place, Found found) throws IdentityException {
@@ -197,7 +197,7 @@ public final class NetworkSeeds implements SeedSpores {
                     .toNanos());
         }
         throw new IdentityException(
-                Kind.STATE, "Others write the seed spore at %s again and again; try later.".formatted(place));
+                Kind.STATE, "Other nodes keep changing the seed spore at %s; try again later.".formatted(place));
     }
 
     /// What the next one follows.
@@ -245,11 +245,12 @@ public final class NetworkSeeds implements SeedSpores {
         if (SeedSpores.isShared(place) && !older) {
             throw new IdentityException(
                     Kind.STATE,
-                    "The seed spore at %s %s. By it another part of the network may go on, so it is left there: delete it if that is not so."
+                    ("The seed spore at %s %s. It is not replaced, because another partition of the"
+                                    + " network may rely on it. Delete it if none does.")
                             .formatted(
                                     place,
                                     there.isPresent()
-                                            ? "has a later epoch than this node knows, and a signer whom it does not trust"
+                                            ? "has a later epoch than this node knows, and an untrusted signer"
                                             : "cannot be read"));
         }
     }
@@ -258,11 +259,12 @@ public final class NetworkSeeds implements SeedSpores {
         if (host.connections().isEmpty()) {
             throw new IdentityException(
                     Kind.STATE,
-                    "%s, who signed the seed spore at %s, is not known here; this node may have been away for long,"
+                    ("%s, which signed the seed spore at %s, is unknown to this node. This node may be out"
+                                            + " of date,")
                                     .formatted(signer, place)
                             + " so it writes nothing before it is connected.");
         }
-        LOG.log(Level.WARNING, "{0} is no member; its seed spore at {1} is replaced", signer, place);
+        LOG.log(Level.WARNING, "{0} is not a member; its seed spore at {1} is replaced", signer, place);
     }
 
     private SeedDocument document(Optional<SeedSpore> before, Content content) throws IdentityException {

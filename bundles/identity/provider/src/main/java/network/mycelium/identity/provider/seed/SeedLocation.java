@@ -15,7 +15,7 @@ import network.mycelium.identity.SeedSpores;
 /// A location that stores a text with several writers. A writer replaces only the version that it has read.
 public interface SeedLocation {
     /// For a whole request, however slowly its answer trickles.
-    Duration PATIENCE = Duration.ofSeconds(15);
+    Duration TIMEOUT = Duration.ofSeconds(15);
 
     /// What is there.
     ///
@@ -37,20 +37,21 @@ public interface SeedLocation {
     /// @throws IllegalArgumentException if it is none that this machine knows
     static SeedLocation of(URI uri, String authorization) {
         if (!"file".equals(uri.getScheme())) {
-            return new WebPlace(uri, authorization);
+            return new WebSeedLocation(uri, authorization);
         }
         boolean shared = SeedSpores.isShared(uri);
-        return new FilePlace(Path.of(shared ? URI.create(uri.toString().replaceFirst("\\?.*", "")) : uri), shared);
+        return new FileSeedLocation(
+                Path.of(shared ? URI.create(uri.toString().replaceFirst("\\?.*", "")) : uri), shared);
     }
 
     /// Has something done that may hang for ever; an interrupt ends the wait of a virtual thread for a socket.
-    static <T> T timed(Duration patience, Callable<T> work) throws IOException {
+    static <T> T timed(Duration timeout, Callable<T> work) throws IOException {
         var task = new FutureTask<>(work);
         Thread thread = Thread.ofVirtual().name("seed spore").start(task);
         try {
-            return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("there was no whole answer within %d seconds".formatted(patience.toSeconds()), e);
+            throw new IOException("the response was not complete within %d seconds".formatted(timeout.toSeconds()), e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
         } catch (InterruptedException e) {

@@ -37,7 +37,7 @@ public final class SeedRejoin implements AutoCloseable {
     private final SeedSpores seeds;
     private final NetworkIdentity identity;
     private final Host host;
-    private final LookTimes times = new LookTimes(System.nanoTime());
+    private final SeedReadSchedule times = new SeedReadSchedule(System.nanoTime());
     private final ControlLoop loop = ControlLoop.every("way back", PERIOD, this::lookIfDue);
 
     @Activate
@@ -100,9 +100,9 @@ public final class SeedRejoin implements AutoCloseable {
     private void connect(PeerId peer, List<Multiaddr> addresses) {
         try {
             host.connect(peer, addresses);
-            LOG.log(Level.INFO, "found {0} again by a seed spore", peer);
+            LOG.log(Level.INFO, "reconnected to {0} through a seed spore", peer);
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} is not where a seed spore says: {1}", peer, e.getMessage());
+            LOG.log(Level.DEBUG, "{0} is unreachable at the address in a seed spore: {1}", peer, e.getMessage());
         }
     }
 

@@ -32,7 +32,7 @@ public record SignedSeed(SeedDocument document, PeerId signer) {
     /// @param network its id
     public SignedSeed of(Hash network) throws IdentityException {
         if (!document.network().equals(SeedDocument.tag(network))) {
-            throw new IdentityException(Kind.INVALID, "The seed spore is another network's.");
+            throw new IdentityException(Kind.INVALID, "The seed spore belongs to another network.");
         }
         return this;
     }
@@ -51,7 +51,7 @@ public record SignedSeed(SeedDocument document, PeerId signer) {
             try {
                 addresses.add(Multiaddr.parse(address).withoutPeer());
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.DEBUG, "an address of {0} is passed over: {1}", member.peer(), e.getMessage());
+                LOG.log(Level.DEBUG, "an address of {0} is skipped: {1}", member.peer(), e.getMessage());
             }
         }
         return addresses;

@@ -55,7 +55,7 @@ final class TrustedSeeds {
     Hash network() throws IdentityException {
         return Hash.parse(identity.network()
                 .map(Network::id)
-                .orElseThrow(() -> new IdentityException(Kind.STATE, "This node belongs to no network any more.")));
+                .orElseThrow(() -> new IdentityException(Kind.STATE, "This node no longer belongs to a network.")));
     }
 
     Optional<SeedSpore> newest() {
@@ -93,7 +93,7 @@ final class TrustedSeeds {
         if (signer.isPresent() && !maySign(signer.get())) {
             throw refused(
                     place,
-                    "%s, who signed it, may not speak".formatted(signer.get().name()));
+                    "its signer %s is not authorised".formatted(signer.get().name()));
         }
         if (signer.filter(member -> speaks(member, seed)).isEmpty()) {
             return view(seed, false);
@@ -125,7 +125,7 @@ final class TrustedSeeds {
         try {
             AtomicFiles.write(file, new SeedText(Optional.of(envelope), Optional.empty()).toString());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the newest seed spore cannot be kept: {0}", e.toString());
+            LOG.log(Level.WARNING, "the newest seed spore cannot be stored: {0}", e.toString());
         }
     }
 

@@ -33,7 +33,7 @@ public final class FirstSync {
             if (!done.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IdentityException(
                         Kind.STATE,
-                        "This node has not compared its state with another member since it started, so it refuses"
+                        "This node has not synced with another member since it started, so it refuses"
                                 + " changes. Connect it to a member, or run `network alone` if all others are gone.");
             }
         } catch (InterruptedException e) {

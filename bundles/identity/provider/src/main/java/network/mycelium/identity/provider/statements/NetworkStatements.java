@@ -68,7 +68,7 @@ public final class NetworkStatements implements Statements {
     private static Register said(String kind, String key) throws IdentityException {
         if (kind.equals(Member.KIND) || kind.equals(Renewal.KIND)) {
             throw new IdentityException(
-                    Kind.INVALID, "Certificates are made by `network invite` and `network readmit`.");
+                    Kind.INVALID, "Certificates are issued by `network invite` and `network readmit`.");
         }
         return new Register(kind, key);
     }
@@ -107,7 +107,8 @@ public final class NetworkStatements implements Statements {
         if (waiting.isEmpty()) {
             throw new IdentityException(
                     Kind.NOT_FOUND,
-                    "Nothing about the %s %s waits for this node's approval; `network proposals` shows what waits."
+                    ("No proposal for the %s %s awaits this node's approval; `network proposals` lists the"
+                                    + " proposals.")
                             .formatted(kind, key));
         }
         policy.checkMaySign(kind);
@@ -131,7 +132,7 @@ public final class NetworkStatements implements Statements {
                 .max(Comparator.comparing((Held p) -> p.document().hash()))
                 .orElseThrow(() -> new IdentityException(
                         Kind.NOT_FOUND,
-                        "Nothing about the %s waits for validators here; `bft votes` shows what is voted on."
+                        "No proposal for the %s awaits the validators; `bft votes` lists the votes."
                                 .formatted(register)));
         engine.vote(proposal.document().hash().toString(), true);
         return MemberView.statement(proposal);
@@ -163,8 +164,8 @@ public final class NetworkStatements implements Statements {
         var register = new Register(kind, key);
         return documents
                 .store(store -> StatementProof.of(store, register))
-                .orElseThrow(
-                        () -> new IdentityException(Kind.NOT_FOUND, "Nothing holds about the %s.".formatted(register)))
+                .orElseThrow(() -> new IdentityException(
+                        Kind.NOT_FOUND, "No statement is in effect for the %s.".formatted(register)))
                 .toBytes();
     }
 
@@ -184,7 +185,8 @@ public final class NetworkStatements implements Statements {
                         .findFirst())
                 .orElseThrow(() -> new IdentityException(
                         Kind.NOT_FOUND,
-                        "Neither holds the %s %s nor did it fall; `network fallen` shows what did."
+                        ("No statement for the %s %s is in effect or invalidated; `network fallen` lists the"
+                                        + " invalidated ones.")
                                 .formatted(kind, key)));
         Statement statement = said.content();
         policy.checkMaySign(kind);
@@ -257,7 +259,8 @@ public final class NetworkStatements implements Statements {
                 .map(hash -> documents.store(store -> store.item(hash)).orElseThrow())
                 .toList());
         if (items.isEmpty()) {
-            throw new IdentityException(Kind.NOT_FOUND, "Nothing holds or waits about the %s %s.".formatted(kind, key));
+            throw new IdentityException(
+                    Kind.NOT_FOUND, "No statement is in effect or proposed for the %s %s.".formatted(kind, key));
         }
         return ExportedDocuments.file(items);
     }

@@ -106,7 +106,7 @@ public final class QuorumDocuments implements Quorum {
         try {
             return Document.statement(document);
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That is no statement: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid statement: %s.".formatted(e.getMessage()), e);
         }
     }
 

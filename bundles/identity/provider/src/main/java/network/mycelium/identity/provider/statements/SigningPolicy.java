@@ -80,7 +80,8 @@ public final class SigningPolicy {
         if (!maySign(kind)) {
             throw new IdentityException(
                     Kind.DENIED,
-                    "This node may not say that to the network %s: it is none of its operators (`network charter`)."
+                    ("This node may not sign statements of the network %s: it is not an operator (`network"
+                                    + " charter`).")
                             .formatted(networkName()));
         }
     }
@@ -90,7 +91,8 @@ public final class SigningPolicy {
                 holding -> holding.charter().rule(statement.kind()).once());
         if (once && (statement.expires() == 0 || statement.expires() > clock.millis() + Limits.ONCE_LIFETIME)) {
             throw new IdentityException(
-                    Kind.INVALID, "What is said once, as %s, ends within 30 days.".formatted(statement.register()));
+                    Kind.INVALID,
+                    "The one-time statement %s must expire within 30 days.".formatted(statement.register()));
         }
     }
 

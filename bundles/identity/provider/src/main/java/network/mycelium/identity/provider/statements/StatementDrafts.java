@@ -51,11 +51,11 @@ record StatementDrafts(NetworkDocuments documents, SigningPolicy policy, Instant
             });
             if (draft == null) {
                 throw new IdentityException(
-                        Kind.CHANGED, "The %s was changed meanwhile: look at it again.".formatted(register));
+                        Kind.CHANGED, "The %s was changed meanwhile. Read it again and retry.".formatted(register));
             }
             return draft;
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That cannot be said: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid statement: %s.".formatted(e.getMessage()), e);
         }
     }
 

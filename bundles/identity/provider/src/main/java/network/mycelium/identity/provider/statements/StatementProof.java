@@ -12,7 +12,7 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.wire.SignatureCheck;
-import network.mycelium.identity.provider.documents.PatientIntake;
+import network.mycelium.identity.provider.documents.ThrottledIntake;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
@@ -62,11 +62,11 @@ public record StatementProof(byte[] genesis, Register register, List<byte[]> ite
                     case 2 -> kind = in.utf8();
                     case 3 -> key = in.utf8();
                     case 4 -> items.add(in.bytes());
-                    default -> throw new IllegalArgumentException("there is something unknown in it");
+                    default -> throw new IllegalArgumentException("it has an unknown field");
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That is no proof: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid proof: %s.".formatted(e.getMessage()), e);
         }
         return new StatementProof(genesis, new Register(kind, key), items);
     }
@@ -82,14 +82,15 @@ public record StatementProof(byte[] genesis, Register register, List<byte[]> ite
         try {
             network = Document.genesis(genesis);
         } catch (IllegalArgumentException e) {
-            throw new IdentityException(Kind.INVALID, "That is no proof: %s.".formatted(e.getMessage()), e);
+            throw new IdentityException(Kind.INVALID, "Invalid proof: %s.".formatted(e.getMessage()), e);
         }
         var store = new DocumentStore(network, signatures);
-        PatientIntake.take(store, items, "a proof", clock);
+        ThrottledIntake.take(store, items, "a proof", clock);
         Held held = store.holding()
                 .holds(register)
                 .orElseThrow(() -> new IdentityException(
-                        Kind.INVALID, "It does not prove that %s holds: signatures are missing.".formatted(register)));
+                        Kind.INVALID,
+                        "The proof does not show that %s is in effect: signatures are missing.".formatted(register)));
         return new Checked(network, store.holding().charter().version(), held);
     }
 }

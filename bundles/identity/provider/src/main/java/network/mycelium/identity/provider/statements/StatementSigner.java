@@ -184,8 +184,7 @@ public final class StatementSigner {
         Register register = document.content().register();
         if (!policy.needsQuorum(register.kind()) || !policy.isValidator()) {
             throw new IdentityException(
-                    Kind.DENIED,
-                    "This node is no validator that decides about %s (`network charter`).".formatted(register));
+                    Kind.DENIED, "This node is not a validator for %s (`network charter`).".formatted(register));
         }
         List<String> objections = policy.objections(document);
         if (!objections.isEmpty()) {
@@ -217,7 +216,7 @@ public final class StatementSigner {
         if (standing.held().isEmpty() && !standing.outranked() && !(outcome instanceof Outcome.Kept)) {
             throw new IdentityException(
                     Kind.DENIED,
-                    "This node cannot say that to the network %s: %s is not kept (%s)."
+                    "This node cannot publish to the network %s: %s was not accepted (%s)."
                             .formatted(policy.networkName(), statement.register(), outcome));
         }
         if (standing.held().isPresent() && !standing.holds() && standing.needed() == 1) {
@@ -243,7 +242,8 @@ public final class StatementSigner {
         } catch (IdentityException e) {
             throw new IdentityException(
                     e.kind(),
-                    "%s was said, but not put on record: %s".formatted(statement.register(), e.getMessage()),
+                    "%s was published, but the audit log has no entry for it: %s"
+                            .formatted(statement.register(), e.getMessage()),
                     e);
         }
     }
@@ -255,7 +255,7 @@ public final class StatementSigner {
             }
         } catch (IOException e) {
             throw new IdentityException(
-                    Kind.STORAGE, "What this node says cannot be kept: %s".formatted(e.getMessage()), e);
+                    Kind.STORAGE, "The statement cannot be stored: %s".formatted(e.getMessage()), e);
         }
     }
 }

@@ -32,21 +32,22 @@ final class Format1Files {
     private static final String AUDIT = "audit.log";
     private static final String KEPT = ".format1";
 
-    private final Path folder;
+    private final Path directory;
     private final Envelopes envelopes;
     private final List<String> damage = new ArrayList<>();
 
-    Format1Files(Path folder, Envelopes envelopes) {
-        this.folder = folder;
+    Format1Files(Path directory, Envelopes envelopes) {
+        this.directory = directory;
         this.envelopes = envelopes;
     }
 
     Format1Book read() throws IOException {
-        var book = new Format1Book(Format1Genesis.read(folder.resolve(GENESIS)));
-        List<byte[]> records = new DocumentFile(folder.resolve(STATEMENTS), Format1Statement.MAX_SIZE).read();
+        var book = new Format1Book(Format1Genesis.read(directory.resolve(GENESIS)));
+        List<byte[]> records = new DocumentFile(directory.resolve(STATEMENTS), Format1Statement.MAX_SIZE).read();
         List<Format1Statement> statements = verified(records);
-        if (statements.size() < records.size() || Files.exists(folder.resolve(STATEMENTS + ".damaged"))) {
-            damage.add("damaged records of %s, unless another member has them".formatted(folder.resolve(STATEMENTS)));
+        if (statements.size() < records.size() || Files.exists(directory.resolve(STATEMENTS + ".damaged"))) {
+            damage.add(
+                    "damaged records of %s, unless another member has them".formatted(directory.resolve(STATEMENTS)));
         }
         // A key change that was cut short counts if the node has the new key.
         verified(List.of(original(ROTATION))).stream()
@@ -76,49 +77,49 @@ final class Format1Files {
 
     /// A file as format 1 left it, also after an interrupted upgrade; empty if there was none.
     private byte[] original(String name) throws IOException {
-        Path kept = folder.resolve(name + KEPT);
-        Path file = Files.exists(kept) ? kept : folder.resolve(name);
+        Path kept = directory.resolve(name + KEPT);
+        Path file = Files.exists(kept) ? kept : directory.resolve(name);
         return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
     }
 
     /// @param next a succession that was verified or signed here
     void replace(Format1Book book, UpgradeMessage next, Instant now) throws IOException, IdentityException {
         for (String name : List.of(GENESIS, AUDIT, "tickets", ROTATION)) {
-            AtomicFiles.writePrivate(folder.resolve(name + KEPT), original(name));
+            AtomicFiles.writePrivate(directory.resolve(name + KEPT), original(name));
             if (!name.equals(GENESIS)) {
-                AtomicFiles.delete(folder.resolve(name));
+                AtomicFiles.delete(directory.resolve(name));
             }
         }
         convertAudit(
                 now,
                 "from network %s of format 1 to %s".formatted(book.genesis().id(), Hash.sha256(next.genesis())));
-        var signer = new SignerFile(folder.resolve("signer"));
+        var signer = new SignerFile(directory.resolve("signer"));
         signer.set(signer.memory()
                 .ended(book.endedKeys().stream()
                         .flatMap(key -> FirstCharter.key(key).stream())
                         .toList()));
-        NetworkDocuments.keep(folder, next.items(), Optional.empty(), now.toEpochMilli());
+        NetworkDocuments.keep(directory, next.items(), Optional.empty(), now.toEpochMilli());
         AtomicFiles.writePrivate(
-                folder.resolve(Succession.FILE),
+                directory.resolve(Succession.FILE),
                 next.with(next.succession(), new byte[0], List.of()).toBytes());
-        AtomicFiles.writePrivate(folder.resolve(GENESIS), next.genesis());
+        AtomicFiles.writePrivate(directory.resolve(GENESIS), next.genesis());
         LOG.log(
                 Level.INFO,
                 "migrated the network {0} from format 1; the old files are {1} and *{2} in {3}",
                 book.genesis().name(),
                 STATEMENTS,
                 KEPT,
-                folder);
+                directory);
     }
 
     /// Copies the entries up to the first that breaks the hash chain: a new hash would vouch for a changed line.
     private void convertAudit(Instant now, String upgrade) throws IOException, IdentityException {
-        try (var leftovers = Files.newDirectoryStream(folder, AUDIT + ".[0-9]")) {
+        try (var leftovers = Files.newDirectoryStream(directory, AUDIT + ".[0-9]")) {
             for (Path file : leftovers) {
                 AtomicFiles.delete(file);
             }
         }
-        var log = new AuditLog(folder.resolve(AUDIT));
+        var log = new AuditLog(directory.resolve(AUDIT));
         List<String> lines =
                 new String(original(AUDIT), StandardCharsets.UTF_8).lines().toList();
         String hash = "0".repeat(64);

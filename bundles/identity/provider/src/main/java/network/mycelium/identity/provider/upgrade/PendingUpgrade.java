@@ -84,7 +84,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
 
     /// @param hints addresses besides those that the host knows
     public PendingUpgrade(
-            Path folder,
+            Path directory,
             Host host,
             Envelopes envelopes,
             InstantSource clock,
@@ -96,7 +96,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
         this.clock = clock;
         this.hints = hints;
         this.owner = owner;
-        this.files = new Format1Files(folder, envelopes);
+        this.files = new Format1Files(directory, envelopes);
         this.book = files.read();
     }
 

@@ -12,7 +12,7 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
-import network.mycelium.identity.provider.documents.PatientIntake;
+import network.mycelium.identity.provider.documents.ThrottledIntake;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.membership.CheckedWelcome;
 import network.mycelium.libp2p.Envelopes;
@@ -34,14 +34,14 @@ public final class Succession implements ProtocolHandler {
     private final Path file;
     private final NetworkDocuments documents;
 
-    public Succession(Path folder, NetworkDocuments documents) {
-        this.file = folder.resolve(FILE);
+    public Succession(Path directory, NetworkDocuments documents) {
+        this.file = directory.resolve(FILE);
         this.documents = documents;
     }
 
     /// Whether the network in a directory continues one of format 1.
-    public static boolean isIn(Path folder) {
-        return Files.exists(folder.resolve(FILE));
+    public static boolean isIn(Path directory) {
+        return Files.exists(directory.resolve(FILE));
     }
 
     static UpgradeMessage sign(Format1Book book, DocumentStore store, Envelopes founder) {
@@ -81,7 +81,7 @@ public final class Succession implements ProtocolHandler {
                     "its succession is signed by %s, but the founder is %s".formatted(opened.signer(), founder));
         }
         var store = new DocumentStore(genesis, new NodeSigner(self).check());
-        PatientIntake.take(store, response.items(), founder.toString(), clock);
+        ThrottledIntake.take(store, response.items(), founder.toString(), clock);
         if (!isKnown(store.holding(), self.self())) {
             throw new IdentityException(Kind.INVALID, "it sent no certificate for this node");
         }
@@ -101,8 +101,7 @@ public final class Succession implements ProtocolHandler {
 
     private UpgradeMessage response(PeerId peer) throws IOException {
         if (!documents.read(holding -> isKnown(holding, peer))) {
-            return UpgradeMessage.refusal(
-                    "the upgraded network does not have this key for a member, or has revoked it");
+            return UpgradeMessage.refusal("the upgraded network does not list this key as a member, or has revoked it");
         }
         try {
             UpgradeMessage kept = UpgradeMessage.parse(Files.readAllBytes(file));

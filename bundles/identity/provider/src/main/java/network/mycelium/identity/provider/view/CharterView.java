@@ -39,7 +39,9 @@ public final class CharterView {
     public static String alarm(Alarm alarm) {
         return switch (alarm) {
             case Alarm.Fork(int version, Hash holds, List<Hash> rivals, Set<Key> both) ->
-                "Fork: of the charters of version %d that have enough signatures %s holds and %s lost; %s signed more than one. `network charter rebase` proposes the lost one again, `network charter pin %s` ends this alarm"
+                ("Fork: several charters of version %d have enough signatures. %s is in effect and %s"
+                                + " lost; %s signed more than one. `network charter rebase` proposes the lost one"
+                                + " again, `network charter pin %s` ends this alarm")
                         .formatted(
                                 version,
                                 brief(holds),
@@ -52,13 +54,13 @@ public final class CharterView {
                                                 .collect(Collectors.joining(", ")),
                                 brief(holds));
             case Alarm.Locked(String member, Key key) ->
-                "Locked: two keys claim to follow %s of the member %s. `network recover` says which is right"
+                "Locked: two keys claim to replace key %s of the member %s. Choose one with `network recover`"
                         .formatted(NodeSigner.peer(key), member);
             case Alarm.UnknownFormat(long format, Hash charter) ->
                 "The operators signed %s, a charter of format %d that this version does not read. Update this node"
                         .formatted(brief(charter), format);
             case Alarm.LongChain(int charters) ->
-                "There are %d charters, of %d at most. Found another network before that"
+                "There are %d charters, of %d at most. Create a new network before the limit is reached"
                         .formatted(charters, Limits.CHARTERS);
             case Alarm.Quota(Optional<Key> operator, String unit, long used, long of) ->
                 "Quota nearly reached: %s has %d of %d %s. Remove what is no longer needed and run `network compact`, or run `network charter close`"

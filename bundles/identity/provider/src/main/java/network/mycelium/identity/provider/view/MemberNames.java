@@ -31,12 +31,12 @@ public final class MemberNames {
             return Optional.of("A member's name has 1 to %d characters".formatted(MAX));
         }
         if (!name.equals(name.strip()) || !isPrintable(name)) {
-            return Optional.of("A member's name is made of printable characters, with no space at its ends");
+            return Optional.of("A member's name must be printable, with no leading or trailing space");
         }
         if (name.indexOf(SEPARATOR) >= 0) {
             return Optional.of("A member's name has no %s".formatted(SEPARATOR));
         }
-        return isPeerId(name) ? Optional.of("A member's name is no peer id") : Optional.empty();
+        return isPeerId(name) ? Optional.of("A member's name must not be a peer ID") : Optional.empty();
     }
 
     /// Whether it has letters, digits, signs and plain spaces alone: no control characters, no marks that turn the

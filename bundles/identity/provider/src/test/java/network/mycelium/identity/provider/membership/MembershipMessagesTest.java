@@ -62,7 +62,7 @@ class MembershipMessagesTest {
     @Test
     void an_answer_does_not_let_in_whom_it_refuses() {
         byte[] both = new ProtoWriter().text(1, "no").bytes(2, NETWORK).toBytes();
-        assertThatThrownBy(() -> JoinAnswer.parse(both)).hasMessageContaining("refuses him: no");
+        assertThatThrownBy(() -> JoinAnswer.parse(both)).hasMessageContaining("refuses the node: no");
     }
 
     @Test

@@ -53,7 +53,7 @@ class SealedMessagesTest {
                 .array();
 
         assertThat(SealedContent.parse(once).readers().least()).isEqualTo(Access.FULL);
-        assertThatThrownBy(() -> SealedContent.parse(twice)).hasMessage("it says twice who may read it");
+        assertThatThrownBy(() -> SealedContent.parse(twice)).hasMessage("it has two lists of readers");
     }
 
     @Test

@@ -97,7 +97,8 @@ class SeedLocationTest {
         URI file = temp.resolve("home.spore").toUri();
         SeedLocation own = SeedLocation.of(file, "");
         assertThat(own.replace(own.read(), "text")).isTrue();
-        assertThatThrownBy(() -> own.checkExclusive(own.read())).hasMessageContaining("two sides could both win");
+        assertThatThrownBy(() -> own.checkExclusive(own.read()))
+                .hasMessageContaining("both sides of a partition could win");
         SeedLocation shared = SeedLocation.of(SeedSpores.shared(file), "");
         shared.checkExclusive(shared.read());
         assertThat(shared.read().text()).contains("text");
@@ -111,7 +112,7 @@ class SeedLocationTest {
         assertThatThrownBy(
                         () -> SeedLocation.of(temp.resolve("missing/home.spore").toUri(), "")
                                 .read())
-                .hasMessageContaining("is the medium in its place?");
+                .hasMessageContaining("check that the medium is mounted");
     }
 
     @Test
@@ -140,8 +141,8 @@ class SeedLocationTest {
                 java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
             }
         });
-        assertThatThrownBy(() -> new WebPlace(server.uri("/slow"), "", Duration.ofSeconds(1)).read())
-                .hasMessageContaining("no whole answer within 1 seconds");
+        assertThatThrownBy(() -> new WebSeedLocation(server.uri("/slow"), "", Duration.ofSeconds(1)).read())
+                .hasMessageContaining("not complete within 1 seconds");
     }
 
     private void redirect(String from, String to) {
@@ -163,7 +164,8 @@ class SeedLocationTest {
                 .hasMessageContaining("redirects more than 5 times");
         assertThatThrownBy(() -> SeedLocation.of(server.uri("/file"), "").read())
                 .hasMessageContaining("not followed");
-        assertThatThrownBy(() -> SeedLocation.of(server.uri("/bad"), "").read()).hasMessageContaining("no address");
+        assertThatThrownBy(() -> SeedLocation.of(server.uri("/bad"), "").read())
+                .hasMessageContaining("an invalid address");
     }
 
     @Test

@@ -20,26 +20,26 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// Whether this node has its place among the members of its network: what is about the network waits for that after a
 /// start. From then on commands are on the audit record.
 @Component
-public final class NetworkPlace implements Readiness, CommandRecorder {
+public final class NetworkReadiness implements Readiness, CommandRecorder {
     private static final String ACTION = "command";
 
     /// A service that comes after all others of a member, and after those that wait for them.
-    public static final class Taken {}
+    public static final class Loaded {}
 
     private final Path genesis;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile Taken taken;
+    volatile Loaded taken;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile NetworkIdentity identity;
 
     @Activate
-    public NetworkPlace(BundleContext context) {
+    public NetworkReadiness(BundleContext context) {
         this(Path.of(context.getProperty("mycelium.home")));
     }
 
-    NetworkPlace(Path home) {
+    NetworkReadiness(Path home) {
         this.genesis = home.resolve("state/network/genesis");
     }
 
@@ -60,9 +60,8 @@ public final class NetworkPlace implements Readiness, CommandRecorder {
         if (Format1Genesis.isIn(genesis)) {
             return "This node's network is of format 1. Run `network upgrade` on its founder; `node health` has details.";
         }
-        return "This node belongs to a network and has not taken its place there. Retry if it has just started."
-                + " Otherwise `node log --level ERROR` shows why;"
-                + " `network leave` forgets the network.";
+        return "This node belongs to a network but has not loaded it. Retry if it has just started."
+                + " Otherwise `node log --level ERROR` shows why; `network leave` deletes that" + " network's state.";
     }
 
     @Override

@@ -16,25 +16,25 @@ import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class NetworkPlaceTest {
+class NetworkReadinessTest {
     @TempDir
     Path home;
 
     @Test
     void a_member_is_ready_when_it_took_its_place_and_a_node_of_no_network_at_once() throws Exception {
-        var place = new NetworkPlace(home);
+        var place = new NetworkReadiness(home);
         assertThat(place.isReady()).isTrue();
         Files.createDirectories(home.resolve("state/network"));
         Files.writeString(home.resolve("state/network/genesis"), "x");
         assertThat(place.isReady()).isFalse();
-        assertThat(place.problem()).contains("has not taken its place there", "`network leave`");
-        place.taken = new NetworkPlace.Taken();
+        assertThat(place.problem()).contains("has not loaded it", "`network leave`");
+        place.taken = new NetworkReadiness.Loaded();
         assertThat(place.isReady()).isTrue();
     }
 
     @Test
     void what_forgets_a_network_needs_no_place_in_it() {
-        var place = new NetworkPlace(home);
+        var place = new NetworkReadiness(home);
         assertThat(place.isNeededBy("network", "members")).isTrue();
         assertThat(place.isNeededBy("network", "leave")).isFalse();
         assertThat(place.isNeededBy("p2p", "peers")).isFalse();
@@ -42,7 +42,7 @@ class NetworkPlaceTest {
 
     @Test
     void commands_are_on_the_audit_record_once_there_is_one() throws Exception {
-        var place = new NetworkPlace(home);
+        var place = new NetworkReadiness(home);
         place.note("bob", "key", "network:revoke eve", "done");
         List<Object> record = new ArrayList<>();
         place.identity = Fakes.of(NetworkIdentity.class, Map.of("note", Fakes.doing(record::addAll)));
@@ -59,7 +59,7 @@ class NetworkPlaceTest {
 
     @Test
     void a_member_is_not_told_that_it_belongs_to_no_network() throws Exception {
-        var place = new NetworkPlace(home);
+        var place = new NetworkReadiness(home);
         assertThat(place.whyMissing()).isEmpty();
         Files.createDirectories(home.resolve("state/network"));
         Files.writeString(home.resolve("state/network/genesis"), "x");

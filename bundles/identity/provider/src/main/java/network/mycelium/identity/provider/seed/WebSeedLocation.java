@@ -10,13 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import network.mycelium.identity.core.seed.SeedText;
+import network.mycelium.identity.provider.seed.SeedLocation.Found;
 import network.mycelium.node.text.TextFile;
 
 /// A document on a web server, read by GET and written by PUT with a condition (RFC 9110, section 13).
 ///
 /// By the client that every Java has. `java.net.http` would be a module more in each node's runtime, and its
 /// first request takes 36 MB of memory, not 4.
-final class WebPlace implements SeedLocation {
+final class WebSeedLocation implements SeedLocation {
     private static final int MAX_REDIRECTS = 5;
     private static final int PRECONDITION_FAILED = 412;
     private static final int TEMPORARY_REDIRECT = 307;
@@ -26,21 +27,21 @@ final class WebPlace implements SeedLocation {
 
     private final URI uri;
     private final String authorization;
-    private final Duration patience;
+    private final Duration timeout;
 
-    WebPlace(URI uri, String authorization) {
-        this(uri, authorization, PATIENCE);
+    WebSeedLocation(URI uri, String authorization) {
+        this(uri, authorization, TIMEOUT);
     }
 
-    WebPlace(URI uri, String authorization, Duration patience) {
+    WebSeedLocation(URI uri, String authorization, Duration timeout) {
         this.uri = uri;
         this.authorization = authorization;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
     public Found read() throws IOException {
-        return SeedLocation.timed(patience, () -> get(uri, MAX_REDIRECTS));
+        return SeedLocation.timed(timeout, () -> get(uri, MAX_REDIRECTS));
     }
 
     private Found get(URI from, int redirects) throws IOException {
@@ -78,7 +79,7 @@ final class WebPlace implements SeedLocation {
                 return to;
             }
         } catch (URISyntaxException e) {
-            throw new IOException("it redirects to what is no address", e);
+            throw new IOException("it redirects to an invalid address", e);
         }
         throw new IOException("it redirects to %s, which is not followed".formatted(location));
     }
@@ -88,8 +89,8 @@ final class WebPlace implements SeedLocation {
         var connection = (HttpURLConnection) to.toURL().openConnection();
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
-        connection.setConnectTimeout((int) patience.toMillis());
-        connection.setReadTimeout((int) patience.toMillis());
+        connection.setConnectTimeout((int) timeout.toMillis());
+        connection.setReadTimeout((int) timeout.toMillis());
         if (!authorization.isEmpty() && to.equals(uri)) {
             connection.setRequestProperty("Authorization", authorization);
         }
@@ -100,7 +101,7 @@ final class WebPlace implements SeedLocation {
         try (InputStream in = connection.getInputStream()) {
             byte[] bytes = in.readNBytes(SeedText.MAX_SIZE + 1);
             if (bytes.length > SeedText.MAX_SIZE) {
-                throw new IOException("what is there is longer than a seed spore may be, 64 KiB");
+                throw new IOException("the response exceeds the limit of a seed spore, 64 KiB");
             }
             return TextFile.decode(bytes, "the seed spore");
         }
@@ -112,7 +113,7 @@ final class WebPlace implements SeedLocation {
             return put("If-None-Match", "*", text);
         }
         if (found.tag().isEmpty()) {
-            throw new IOException("the web server gives no ETag, so one writer could undo what another one wrote");
+            throw new IOException("the web server sends no ETag, so one writer could overwrite another");
         }
         // A weak one matches nothing; servers give it for what was written a moment ago.
         return !found.tag().startsWith("W/") && put("If-Match", found.tag(), text);
@@ -124,12 +125,12 @@ final class WebPlace implements SeedLocation {
             throw new IOException("there is no seed spore yet");
         }
         if (put("If-Match", NO_TAG, found.text().get())) {
-            throw new IOException("the web server ignores If-Match, so two sides could both win");
+            throw new IOException("the web server ignores If-Match, so both sides of a partition could win");
         }
     }
 
     private boolean put(String condition, String tag, String text) throws IOException {
-        return SeedLocation.timed(patience, () -> {
+        return SeedLocation.timed(timeout, () -> {
             byte[] body = text.getBytes(StandardCharsets.UTF_8);
             HttpURLConnection connection = open(uri);
             try {

@@ -6,7 +6,7 @@ import network.mycelium.support.rate.Backoff;
 /// When a node that misses members looks into the seed spores: soon after it lost all of them, later where it
 /// lost some, and each time after twice as long, up to ten minutes. One thread at a time; times are of a clock
 /// that never goes back.
-final class LookTimes {
+final class SeedReadSchedule {
     /// So many connections are enough: members of large networks keep no more.
     static final int ENOUGH = 8;
 
@@ -18,7 +18,7 @@ final class LookTimes {
     private long since;
     private Duration wait = ALONE;
 
-    LookTimes(long now) {
+    SeedReadSchedule(long now) {
         this.since = now;
     }
 

@@ -12,27 +12,28 @@ import network.mycelium.identity.core.verify.Sender;
 
 /// Takes documents of one sender into a store that nobody else uses yet, as fast as their signatures may be checked:
 /// 200 a second.
-public final class PatientIntake {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+public final class ThrottledIntake {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private PatientIntake() {}
+    private ThrottledIntake() {}
 
     /// @param documents in the order in which they can be judged
     /// @throws IdentityException INVALID if they are forged, UNREACHABLE if it takes too long
     public static void take(DocumentStore store, List<byte[]> documents, String from, InstantSource clock)
             throws IdentityException {
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long until = System.nanoTime() + TIMEOUT.toNanos();
         for (byte[] document : documents) {
             Outcome outcome = store.offer(document, Sender.member(from), clock.millis());
             while (outcome instanceof Outcome.Wait(long milliseconds)) {
                 if (System.nanoTime() > until) {
-                    throw new IdentityException(Kind.UNREACHABLE, "Checking what came takes too long; try again.");
+                    throw new IdentityException(
+                            Kind.UNREACHABLE, "Verifying the received documents timed out; try again.");
                 }
                 LockSupport.parkNanos(Duration.ofMillis(milliseconds).toNanos());
                 outcome = store.offer(document, Sender.member(from), clock.millis());
             }
             if (outcome instanceof Outcome.Disconnect(String why)) {
-                throw new IdentityException(Kind.INVALID, "What came is forged: %s.".formatted(why));
+                throw new IdentityException(Kind.INVALID, "The received documents are forged: %s.".formatted(why));
             }
         }
     }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LookTimesTest {
-    private final LookTimes times = new LookTimes(0);
+class SeedReadScheduleTest {
+    private final SeedReadSchedule times = new SeedReadSchedule(0);
     private long second;
 
     /// At which seconds it looks.

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.core.seed.SeedText;
+import network.mycelium.identity.provider.seed.SeedLocation.Found;
 import network.mycelium.node.text.TextFile;
 
 /// A file, or a directory that contains a file of a fixed name, such as a USB stick.
@@ -19,7 +20,7 @@ import network.mycelium.node.text.TextFile;
 /// A writer locks the existing file, checks that it still has the text that the writer read, and renames the next file
 /// over it. A lock on a file that was replaced meanwhile is useless but harmless: no text recurs, because each has its
 /// own version. An empty file counts as absent, so the first writer creates one to lock.
-final class FilePlace implements SeedLocation {
+final class FileSeedLocation implements SeedLocation {
     /// The name of the file in a directory.
     static final String NAME = "mycelium.spore";
 
@@ -27,7 +28,7 @@ final class FilePlace implements SeedLocation {
     private final boolean shared;
 
     /// @param shared whether all nodes find the same file there, by an operator's word: no machine can tell
-    FilePlace(Path path, boolean shared) {
+    FileSeedLocation(Path path, boolean shared) {
         this.path = path;
         this.shared = shared;
     }
@@ -38,10 +39,10 @@ final class FilePlace implements SeedLocation {
 
     @Override
     public Found read() throws IOException {
-        return SeedLocation.timed(PATIENCE, () -> {
+        return SeedLocation.timed(TIMEOUT, () -> {
             Path file = file();
             if (!Files.isDirectory(file.toAbsolutePath().getParent())) {
-                throw new IOException("there is no folder %s; is the medium in its place?"
+                throw new IOException("there is no directory %s; check that the medium is mounted"
                         .formatted(file.toAbsolutePath().getParent()));
             }
             return new Found(text(file), "");
@@ -58,7 +59,7 @@ final class FilePlace implements SeedLocation {
 
     @Override
     public boolean replace(Found found, String text) throws IOException {
-        return SeedLocation.timed(PATIENCE, () -> {
+        return SeedLocation.timed(TIMEOUT, () -> {
             Path file = file();
             if (found.text().isEmpty()) {
                 try {
@@ -83,8 +84,8 @@ final class FilePlace implements SeedLocation {
     @Override
     public void checkExclusive(Found found) throws IOException {
         if (!shared) {
-            throw new IOException("each machine may have a file of its own there, so two sides could both win;"
-                    + " `spore seed add --shared` says that it is one for all");
+            throw new IOException("each host may have its own file there, so both sides of a partition could win; if"
+                    + " all hosts share the file, use `spore seed add --shared`");
         }
         // Locks see to the rest.
     }

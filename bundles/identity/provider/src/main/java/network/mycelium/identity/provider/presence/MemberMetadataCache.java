@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.identity.core.swim.message.Alive;
 
 /// What members tell, read once for each word. Thread-safe.
-final class Tellings {
+final class MemberMetadataCache {
     private record Read(Alive word, MemberMetadata telling) {}
 
     private final Map<Long, Read> all = new ConcurrentHashMap<>();
