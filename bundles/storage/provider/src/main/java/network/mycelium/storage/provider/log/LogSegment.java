@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.provider.disk.Disk;
 import network.mycelium.storage.provider.disk.DiskFile;
@@ -208,65 +206,14 @@ final class LogSegment {
         return scan.bad().stream().filter(SegmentScan.Bad::open).findFirst();
     }
 
-    /// Reads records, up to one that is damaged.
-    ///
-    /// @return how many bytes they have
+    /// See [SegmentReader#read].
     int read(long from, int bytes, List<byte[]> into) throws IOException {
-        int taken = 0;
         long until = next;
-        int at = offset(from);
-        for (long index = from; index < until && (taken == 0 || taken < bytes); ) {
-            LogFrame frame = frame(at);
-            if (frame == null || frame.index() != index) {
-                return refused(index, from, into, taken);
-            }
-            at += LogFrame.BYTES;
-            if (frame.isMark()) {
-                continue;
-            }
-            ByteBuffer record = ByteBuffer.allocate(frame.length());
-            if (file.read(record, at) < frame.length() || LogFrame.crc(record.flip()) != frame.crc()) {
-                return refused(index, from, into, taken);
-            }
-            into.add(record.array());
-            taken += frame.length();
-            at += frame.extent() - LogFrame.BYTES;
-            index++;
-        }
-        return taken;
+        return reader().read(from, until, bytes, into);
     }
 
-    /// What is damaged is told only to who asks for it itself.
-    private int refused(long index, long from, List<byte[]> before, int taken) {
-        if (index == from && before.isEmpty()) {
-            throw new DamagedException(
-                    "Record %,d is damaged, in %s. Records before and behind it can be read by their index; have it again from where it came, or drop it with all behind it."
-                            .formatted(index, name),
-                    null);
-        }
-        return taken == 0 ? -1 : taken;
-    }
-
-    private LogFrame frame(int at) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(LogFrame.BYTES);
-        file.read(bytes, at);
-        return LogFrame.read(bytes.flip(), salt);
-    }
-
-    /// Where a record is, or the damage that it fell to.
-    int offset(long index) throws IOException {
-        Map.Entry<Long, Integer> known = positions.before(index);
-        int at = known.getValue();
-        long here = known.getKey();
-        while (here < index) {
-            LogFrame frame = frame(at);
-            if (frame == null || frame.index() != here) {
-                return at;
-            }
-            here += frame.isMark() ? 0 : 1;
-            at += frame.extent();
-        }
-        return at;
+    private SegmentReader reader() {
+        return new SegmentReader(name, file, salt, positions);
     }
 
     /// Adds records and syncs them. When this throws, none was added.
@@ -406,7 +353,7 @@ final class LogSegment {
     void truncateFrom(long index) throws IOException {
         scan = SegmentScan.of(file, salt, first);
         take();
-        int at = offset(index);
+        int at = reader().offset(index);
         file.truncate(at);
         file.sync();
         end = at;

@@ -76,6 +76,10 @@ public final class SegmentedLog implements Log, AutoCloseable {
         first = firstIndex;
     }
 
+    private SegmentList segmentList() {
+        return new SegmentList(disk, segments);
+    }
+
     private LogSegment newest() {
         return segments.getLast();
     }
@@ -163,9 +167,7 @@ public final class SegmentedLog implements Log, AutoCloseable {
     }
 
     private void checkUsable() {
-        if (closed) {
-            throw new StorageException("The log in " + disk.place() + " is closed. Open it again.", null);
-        }
+        checkOpen();
         if (!broken.isEmpty()) {
             throw new StorageException(broken, null);
         }
@@ -198,8 +200,8 @@ public final class SegmentedLog implements Log, AutoCloseable {
                 throw new IndexOutOfBoundsException("The log in %s has records %,d to %,d, not %,d"
                         .formatted(disk.place(), first, next() - 1, from));
             }
-            checkThere(from);
-            read(from, bytes, records);
+            segmentList().checkThere(from, next());
+            segmentList().read(from, bytes, records);
         } catch (IOException e) {
             checkOpen();
             throw new StorageException(
@@ -208,57 +210,6 @@ public final class SegmentedLog implements Log, AutoCloseable {
             files.readLock().unlock();
         }
         return records;
-    }
-
-    private void checkThere(long from) {
-        if (from < segments.getFirst().first() && from < next()) {
-            throw new DamagedException(
-                    "Records %,d to %,d of the log in %s are gone: no file has them. Later ones can be read; restore the file, or truncate the log before record %d."
-                            .formatted(
-                                    from,
-                                    segments.getFirst().first() - 1,
-                                    disk.place(),
-                                    segments.getFirst().first()),
-                    null);
-        }
-    }
-
-    private void read(long from, int bytes, List<byte[]> into) throws IOException {
-        List<LogSegment> all = segments;
-        int left = bytes;
-        long at = from;
-        for (int i = 0; i < all.size() && (into.isEmpty() || left > 0); i++) {
-            LogSegment segment = all.get(i);
-            long end = i + 1 < all.size() ? all.get(i + 1).first() : segment.next();
-            if (at < segment.first() || at >= end) {
-                continue;
-            }
-            if (i + 1 < all.size()) {
-                segment.look(end);
-            }
-            int taken = readFrom(segment, at, left, into, i + 1 < all.size() ? end : -1);
-            if (taken < 0) {
-                return;
-            }
-            left -= taken;
-            at = from + into.size();
-            if (at < end) {
-                return;
-            }
-        }
-    }
-
-    private static int readFrom(LogSegment segment, long at, int bytes, List<byte[]> into, long end)
-            throws IOException {
-        try {
-            return segment.read(at, bytes, into);
-        } catch (DamagedException e) {
-            if (end >= 0) {
-                segment.forget();
-                segment.look(end);
-            }
-            throw e;
-        }
     }
 
     private void checkOpen() {
@@ -302,7 +253,7 @@ public final class SegmentedLog implements Log, AutoCloseable {
             if (index == next() && newest().openEnd().isEmpty()) {
                 return;
             }
-            checkThere(index);
+            segmentList().checkThere(index, next());
             LogOpening.announceEnd(disk, index);
             segments = LogOpening.truncate(disk, segments, index);
         });
@@ -353,14 +304,7 @@ public final class SegmentedLog implements Log, AutoCloseable {
 
     @Override
     public List<Damage> damage() {
-        List<Damage> damage = new ArrayList<>();
-        List<LogSegment> all = segments;
-        if (all.getFirst().first() > first) {
-            damage.add(new Damage(first, all.getFirst().first() - 1, "no file in " + disk.place() + " has them"));
-        }
-        all.forEach(segment ->
-                segment.damage().stream().filter(d -> d.last() >= first).forEach(damage::add));
-        return damage;
+        return segmentList().damage(first);
     }
 
     /// Why it refuses writes until it is opened again, if so.
@@ -441,15 +385,8 @@ public final class SegmentedLog implements Log, AutoCloseable {
     }
 
     private void closeFiles() {
-        if (segments == null) {
-            return;
-        }
-        for (LogSegment segment : segments) {
-            try {
-                segment.close();
-            } catch (IOException e) {
-                LOG.log(Level.WARNING, "{0} in {1} did not close: {2}", segment.name(), disk.place(), e.getMessage());
-            }
+        if (segments != null) {
+            segmentList().close();
         }
     }
 }

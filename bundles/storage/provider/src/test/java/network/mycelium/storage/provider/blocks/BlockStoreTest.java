@@ -65,8 +65,8 @@ class BlockStoreTest {
         try (var blocks = open()) {
             check(blocks, put);
             assertThat(all(blocks)).isEqualTo(put.keySet());
-            assertThat(blocks.has(Multihash.sha256(new byte[5]))).isFalse();
-            assertThat(blocks.get(Multihash.sha256(new byte[5]))).isEmpty();
+            assertThat(blocks.has(BlockHash.sha256(new byte[5]))).isFalse();
+            assertThat(blocks.get(BlockHash.sha256(new byte[5]))).isEmpty();
             assertThat(blocks.scrub(so -> true).blocks()).isEqualTo(put.size());
             assertThatThrownBy(() -> blocks.put(new byte[Blocks.MAX_BLOCK + 1]))
                     .hasMessageContaining("at most 4,194,304");
@@ -147,7 +147,7 @@ class BlockStoreTest {
     void pinned_blocks_are_not_removed() throws Exception {
         byte[] one;
         byte[] two;
-        byte[] absent = Multihash.sha256(new byte[9]);
+        byte[] absent = BlockHash.sha256(new byte[9]);
         try (var blocks = open()) {
             one = blocks.put(block(1, 50));
             two = blocks.put(block(2, 50));
@@ -367,7 +367,7 @@ class BlockStoreTest {
             for (int i = 0; i < count; i++) {
                 blocks.put(block(i, 1 << 20));
             }
-            byte[] early = Multihash.sha256(block(count - 3, 1 << 20));
+            byte[] early = BlockHash.sha256(block(count - 3, 1 << 20));
             await().until(() -> survives(early));
         }
     }

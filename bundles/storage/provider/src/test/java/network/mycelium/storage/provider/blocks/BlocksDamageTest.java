@@ -194,7 +194,7 @@ class BlocksDamageTest {
         Set<Key> found = new HashSet<>();
         blocks.forEach(key -> {
             byte[] block = blocks.get(key).orElseThrow();
-            assertThat(Multihash.sha256(block)).as(where).isEqualTo(key);
+            assertThat(BlockHash.sha256(block)).as(where).isEqualTo(key);
             found.add(new Key(key));
             return true;
         });

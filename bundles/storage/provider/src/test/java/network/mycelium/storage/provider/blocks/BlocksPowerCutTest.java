@@ -58,7 +58,7 @@ class BlocksPowerCutTest {
         switch (random.nextInt(10)) {
             case 0, 1, 2, 3 -> {
                 byte[] block = BlockStoreTest.block(random.nextInt(200), 1 + random.nextInt(900));
-                Key key = new Key(Multihash.sha256(block));
+                Key key = new Key(BlockHash.sha256(block));
                 if (!model.synced.containsKey(key)) {
                     model.maybe.put(key, block);
                 }

@@ -97,7 +97,7 @@ class CompactionTest {
         for (int i = 6; i < 10; i++) {
             assertThat(blocks.get(keys.get(i)).orElseThrow()).isEqualTo(BlockStoreTest.block(i, 1000));
         }
-        assertThat(blocks.has(Multihash.sha256(late))).isTrue();
+        assertThat(blocks.has(BlockHash.sha256(late))).isTrue();
         assertThat(blocks.problems()).isEmpty();
     }
 
@@ -150,7 +150,7 @@ class CompactionTest {
                 if (left.isEmpty()) {
                     // So many changes make a checkpoint.
                     for (int i = 0; i < 33_000; i++) {
-                        blocks.pin(Multihash.sha256(BlockStoreTest.block(i, 10)));
+                        blocks.pin(BlockHash.sha256(BlockStoreTest.block(i, 10)));
                     }
                     try {
                         Files.copy(temp.resolve("index"), index);

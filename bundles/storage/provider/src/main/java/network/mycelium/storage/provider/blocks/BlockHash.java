@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Map;
 import network.mycelium.storage.Blocks;
 
-/// Checks blocks by the hash functions that Java has, under the codes of multiformats/multicodec.
-final class Multihash {
+/// Verifies a block against its key, a multihash. The storage layer is below libp2p and cannot use its type.
+final class BlockHash {
     private static final int IDENTITY = 0x00;
     private static final int SHA_256 = 0x12;
     private static final Map<Integer, String> FUNCTIONS = Map.of(
@@ -32,13 +32,13 @@ final class Multihash {
     private final int code;
     private final byte[] digest;
 
-    private Multihash(int code, byte[] digest) {
+    private BlockHash(int code, byte[] digest) {
         this.code = code;
         this.digest = digest;
     }
 
     /// @throws IllegalArgumentException if these bytes are none
-    static Multihash of(byte[] bytes) {
+    static BlockHash of(byte[] bytes) {
         var in = ByteBuffer.wrap(bytes);
         long code = varint(in);
         long length = varint(in);
@@ -47,7 +47,7 @@ final class Multihash {
                     "%d bytes were given that are no multihash: code and length as varints, then so many bytes, %d together at most"
                             .formatted(bytes.length, Blocks.MAX_KEY));
         }
-        return new Multihash((int) code, Arrays.copyOfRange(bytes, in.position(), bytes.length));
+        return new BlockHash((int) code, Arrays.copyOfRange(bytes, in.position(), bytes.length));
     }
 
     /// @return -1 if there is none
