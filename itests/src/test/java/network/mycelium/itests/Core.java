@@ -116,7 +116,7 @@ final class Core implements AutoCloseable {
                 .orElseThrow()
                 .newFramework(config);
         framework.init();
-        network.mycelium.launcher.FelixLeaks.mend(framework);
+        network.mycelium.launcher.framework.FelixLeaks.mend(framework);
         for (String level : levels) {
             try (Stream<Path> jars = Files.list(dist().resolve("core").resolve(level))) {
                 for (Path jar : jars.sorted().toList()) {

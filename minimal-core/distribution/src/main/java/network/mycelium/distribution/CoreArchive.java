@@ -14,8 +14,8 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import network.mycelium.files.AtomicFiles;
-import network.mycelium.launcher.CoreManifest;
 import network.mycelium.launcher.update.CoreUpdate;
+import network.mycelium.launcher.verify.CoreManifest;
 import network.mycelium.repository.provider.publish.ReleaseKey;
 
 /// A core as a component, by which nodes update themselves: its bundles, signed with the release key, and the activator

@@ -3,6 +3,18 @@ package network.mycelium.launcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import network.mycelium.launcher.cli.ExitCode;
+import network.mycelium.launcher.cli.LaunchException;
+import network.mycelium.launcher.cli.Options;
+import network.mycelium.launcher.client.ControlClient;
+import network.mycelium.launcher.framework.CoreFramework;
+import network.mycelium.launcher.home.HomeFormat;
+import network.mycelium.launcher.home.NodeHome;
+import network.mycelium.launcher.home.RestoreCommand;
+import network.mycelium.launcher.log.NodeLog;
+import network.mycelium.launcher.verify.CoreChoice;
+import network.mycelium.launcher.verify.CoreManifest;
+import network.mycelium.launcher.verify.TrustedCore;
 
 /// Entry point of the node process and of its command line client. Verifies the core, then hands over to
 /// [CoreFramework]: no class of the core is touched before.

@@ -12,11 +12,12 @@ import java.security.Signature;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import network.mycelium.launcher.verify.CoreManifest;
 import org.osgi.framework.BundleActivator;
 
 /// A small distribution, signed with a key of its own.
-final class TestDistribution {
-    final Path dir;
+public final class TestDistribution {
+    public final Path dir;
     private final KeyPair key;
 
     private TestDistribution(Path dir, KeyPair key) {
@@ -24,15 +25,15 @@ final class TestDistribution {
         this.key = key;
     }
 
-    static KeyPair key() throws GeneralSecurityException {
+    public static KeyPair key() throws GeneralSecurityException {
         return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
     }
 
-    static TestDistribution in(Path dir) throws IOException, GeneralSecurityException {
+    public static TestDistribution in(Path dir) throws IOException, GeneralSecurityException {
         return in(dir, key());
     }
 
-    static TestDistribution in(Path dir, KeyPair key) throws IOException {
+    public static TestDistribution in(Path dir, KeyPair key) throws IOException {
         var distribution = new TestDistribution(dir, key);
         distribution.file("core/00-core/version", "1.0.0\n".getBytes(java.nio.charset.StandardCharsets.UTF_8));
         distribution.file("lib/framework.jar", new byte[10_000]);
@@ -41,17 +42,18 @@ final class TestDistribution {
         return distribution;
     }
 
-    TestDistribution file(String path, byte[] content) throws IOException {
+    public TestDistribution file(String path, byte[] content) throws IOException {
         Files.createDirectories(dir.resolve(path).getParent());
         Files.write(dir.resolve(path), content);
         return this;
     }
 
-    TestDistribution bundle(String path, String name, Class<? extends BundleActivator> activator) throws IOException {
+    public TestDistribution bundle(String path, String name, Class<? extends BundleActivator> activator)
+            throws IOException {
         return file(path, jar(name, activator));
     }
 
-    TestDistribution sign() throws IOException, GeneralSecurityException {
+    public TestDistribution sign() throws IOException, GeneralSecurityException {
         CoreManifest.write(
                 dir,
                 content -> {
@@ -64,7 +66,7 @@ final class TestDistribution {
         return this;
     }
 
-    static byte[] jar(String name, Class<? extends BundleActivator> activator) throws IOException {
+    public static byte[] jar(String name, Class<? extends BundleActivator> activator) throws IOException {
         var manifest = new Manifest();
         var main = manifest.getMainAttributes();
         main.putValue("Manifest-Version", "1.0");

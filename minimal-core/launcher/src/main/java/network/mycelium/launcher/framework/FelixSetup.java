@@ -1,0 +1,67 @@
+package network.mycelium.launcher.framework;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.ServiceLoader;
+import network.mycelium.launcher.cli.ExitCode;
+import network.mycelium.launcher.cli.LaunchException;
+import network.mycelium.launcher.cli.Options;
+import network.mycelium.launcher.home.NodeHome;
+import org.osgi.framework.Constants;
+import org.osgi.framework.launch.Framework;
+import org.osgi.framework.launch.FrameworkFactory;
+
+/// Creates Felix with the framework properties of a node.
+final class FelixSetup {
+    private FelixSetup() {}
+
+    /// @param storage the framework's scratch directory, which is created
+    /// @param more further framework properties
+    static Framework create(Options options, NodeHome home, Path storage, int startLevel, Map<String, String> more)
+            throws LaunchException {
+        FrameworkFactory factory = ServiceLoader.load(FrameworkFactory.class)
+                .findFirst()
+                .orElseThrow(() -> new LaunchException(
+                        ExitCode.BOOT_FAILED,
+                        "No OSGi framework in " + options.dist().resolve("lib") + "."));
+        Map<String, String> properties = properties(options, home, storage, startLevel);
+        properties.putAll(more);
+        Map<String, Object> all = new HashMap<>(properties);
+        try {
+            all.put(DataAreaCache.PROPERTY, new DataAreaCache(properties, home.path("data/bundles")));
+        } catch (Exception e) {
+            throw new LaunchException(
+                    ExitCode.BOOT_FAILED,
+                    "The core failed to start: %s cannot be created. Check its permissions and the free disk space."
+                            .formatted(storage),
+                    e);
+        }
+        // The interface takes strings only; Felix takes its cache as an object.
+        @SuppressWarnings("unchecked")
+        Map<String, String> configuration = (Map<String, String>) (Map<String, ?>) all;
+        return factory.newFramework(configuration);
+    }
+
+    private static Map<String, String> properties(Options options, NodeHome home, Path storage, int startLevel) {
+        Map<String, String> config = new HashMap<>();
+        config.put(Constants.FRAMEWORK_STORAGE, storage.toString());
+        config.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(startLevel));
+        // jdk.jfr: events of Jdbi are classes of the JDK's flight recorder.
+        config.put(Constants.FRAMEWORK_BOOTDELEGATION, "jdk.jfr,jdk.jfr.*");
+        // A bundle that would not stop stays until the node restarts; its successor may have the same name and
+        // version.
+        config.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
+        // The home is locked already.
+        config.put("felix.cache.locking", "false");
+        // With more, each resolution starts threads and waits for them, which takes longer than resolving.
+        config.put("felix.resolver.parallelism", "1");
+        // The node bundle's ConfigurationStore.
+        config.put("felix.cm.pm", "mycelium");
+        config.put("gosh.args", "--nointeractive --noshutdown");
+        config.put("mycelium.home", home.dir().toString());
+        config.put("mycelium.dist", options.dist().toString());
+        config.put("mycelium.interactive", Boolean.toString(options.interactive()));
+        return config;
+    }
+}

@@ -1,0 +1,2 @@
+/// Runs a verified core in Felix.
+package network.mycelium.launcher.framework;

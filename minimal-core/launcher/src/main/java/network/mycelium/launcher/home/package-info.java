@@ -1,0 +1,2 @@
+/// The node home: its lock, its format, and its restore from a backup.
+package network.mycelium.launcher.home;

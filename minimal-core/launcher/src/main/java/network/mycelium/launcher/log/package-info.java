@@ -1,0 +1,2 @@
+/// The log of the node, in files and on the terminal.
+package network.mycelium.launcher.log;
