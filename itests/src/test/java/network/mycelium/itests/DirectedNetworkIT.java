@@ -259,7 +259,7 @@ class DirectedNetworkIT {
         assertThat(all.get(0)
                         .send("network", "direct", "weather@3.0.0", "--on", "demand", "--from", "2.0.0")
                         .err())
-                .contains("What runs on demand is not rolled out");
+                .contains("on demand cannot be rolled out");
         assertThat(all.get(1).send("network", "audit").ok().out()).containsPattern("operator .*component:load weather");
     }
 

@@ -112,7 +112,7 @@ class FencedComponentIT {
 
     /// All nodes know why it does not run, and the one that should run it is not well.
     private static void awaitRefusal(List<NodeProcess> all) {
-        String why = "nobody in this network gives fences: it has no primary spore; --unfenced runs it";
+        String why = "this network has no fencing authority: it has no primary spore; --unfenced runs it";
         await().atMost(SOON).untilAsserted(() -> {
             var health = new StringBuilder();
             for (NodeProcess node : all) {

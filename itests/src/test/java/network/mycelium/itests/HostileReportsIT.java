@@ -242,7 +242,7 @@ class HostileReportsIT {
         for (NodeProcess node : left) {
             await().atMost(SOON)
                     .until(() ->
-                            directive(node).getString("not followed").contains("fell silent while it was its turn"));
+                            directive(node).getString("not followed").contains("became unreachable during its wave"));
         }
         awaitVersion(left, "3.0.0");
 
@@ -257,7 +257,7 @@ class HostileReportsIT {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(
                                 back.send("network", "status", "--json").ok().out())
-                        .contains("rejected: the node ended within the window after it took 4.0.0"));
+                        .contains("rejected: the node stopped within the window after it changed to 4.0.0"));
         awaitVersion(all, "3.0.0");
 
         NodeProcess other = left.getLast();

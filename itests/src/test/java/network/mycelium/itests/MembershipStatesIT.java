@@ -52,7 +52,7 @@ class MembershipStatesIT {
             awaitProblem(revoked, "this node's membership was revoked");
             await().atMost(SOON)
                     .untilAsserted(() ->
-                            assertThat(revoked.send("node", "health").err()).doesNotContain("silent"));
+                            assertThat(revoked.send("node", "health").err()).doesNotContain("unreachable:"));
             awaitHealthy(founder);
         }
     }

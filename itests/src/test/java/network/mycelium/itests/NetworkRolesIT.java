@@ -106,7 +106,7 @@ class NetworkRolesIT {
             assertThat(versions(standard)).containsExactly("1.0.0");
             assertThat(standard.send("component", "why", "weather").ok().out()).contains("task forecast");
             standard.send("network", "end", "forecast").ok();
-            assertThat(standard.send("network", "begin", "dancing").err()).contains("knows no task dancing");
+            assertThat(standard.send("network", "begin", "dancing").err()).contains("is no task dancing");
             assertThat(reader.send("network", "task", "forecast", "base").err()).contains("may not sign statements");
         }
     }

@@ -102,7 +102,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException(member + " answers in a way that is not understood", e);
+            throw new IOException(member + " sent an invalid response", e);
         }
     }
 
@@ -111,7 +111,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
                 .filter(present -> present.peer().equals(member))
                 .findFirst()
                 .map(Presence.Present::addresses)
-                .orElseThrow(() -> new IOException("it is not heard"));
+                .orElseThrow(() -> new IOException("it is unreachable"));
     }
 
     @Override
@@ -156,7 +156,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
                 there = isThere(stream, ignored);
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "a caller has gone: {0}", e.toString());
+            LOG.log(Level.DEBUG, "a caller disconnected: {0}", e.toString());
         }
         call.cancel("its caller went away");
     }

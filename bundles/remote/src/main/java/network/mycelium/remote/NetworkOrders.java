@@ -42,7 +42,7 @@ public final class NetworkOrders implements Orders {
     private static final Logger LOG = System.getLogger(NetworkOrders.class.getName());
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final int ID = 8;
-    private static final String CLOSED = "the node follows no orders any more";
+    private static final String CLOSED = "the node stopped running orders";
     private static final int MAX_TRIES = 2;
     private static final Duration MAX_RUN = Duration.ofMinutes(10);
 
@@ -106,7 +106,7 @@ public final class NetworkOrders implements Orders {
     private void carryOut(Order order) throws IOException {
         LOG.log(Level.INFO, "order {0}: {1}", order.id(), Secrets.hide(order.command()));
         if (outcomes.begin(order.id()) > MAX_TRIES) {
-            outcomes.put(order.id(), new Outcome(Instant.now(), 1, "The node ended within it, each time."));
+            outcomes.put(order.id(), new Outcome(Instant.now(), 1, "The node stopped during each attempt to run it."));
             return;
         }
         var out = new ByteArrayOutputStream();
@@ -136,7 +136,8 @@ public final class NetworkOrders implements Orders {
             throws IdentityException {
         if (!life.isPositive()) {
             throw new IdentityException(
-                    IdentityException.Kind.INVALID, "An order has its deadline in the future: --seconds 1 or more.");
+                    IdentityException.Kind.INVALID,
+                    "The deadline of an order must be in the future; use --seconds 1 or more.");
         }
         byte[] id = new byte[ID];
         random.nextBytes(id);
@@ -156,7 +157,7 @@ public final class NetworkOrders implements Orders {
             try {
                 all.add(OrderCodec.order(statement));
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.DEBUG, "the order {0} is not understood: {1}", statement.key(), e.getMessage());
+                LOG.log(Level.DEBUG, "the order {0} is invalid: {1}", statement.key(), e.getMessage());
             }
         }
         all.sort(Comparator.comparing(Order::given).thenComparing(Order::id));

@@ -22,7 +22,7 @@ import network.mycelium.shell.Orders.Outcome;
 
 /// What became of the orders on this node. A file each has exit and time on its first line, then the end of what the
 /// command wrote; it is kept for [#KEPT], and [#MAX_KEPT] of them. The file `done` has the ids of the last [#MAX_DONE]
-/// orders, whatever the clock says: none of them is done again. Safe from any thread.
+/// orders, whatever the clock says: none of them is done again. Thread-safe.
 final class Outcomes {
     static final Duration KEPT = Duration.ofDays(7);
     static final int MAX_KEPT = 500;

@@ -32,7 +32,7 @@ final class ShellMessages {
                 }
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException("A command is not understood: " + e.getMessage(), e);
+            throw new IOException("Invalid command: " + e.getMessage(), e);
         }
         return words;
     }

@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// bundle. Where a method takes a `spec`, that is `NAME`, `NAME@VERSION` for exactly one version, or `NAME@RANGE`
 /// with an OSGi version range such as `greeter@[1.2,2)`.
 ///
-/// Threading: safe from any thread; changes happen one after the other. Calls that change something block until
+/// Threading: thread-safe; changes happen one after the other. Calls that change something block until
 /// it is done or undone. Do not call them from a component's own activation: it would wait for itself. There is
 /// [#acquireLater] for that.
 @ProviderType
@@ -24,7 +24,7 @@ public interface ComponentManager {
 
     /// Asks for a lease without waiting for it, so that a component can ask while it is activated itself.
     ///
-    /// Whoever does not need it any more cancels what is returned: a lease that comes later is closed at once.
+    /// Cancel the future if the lease is no longer needed. A lease that arrives later is then closed at once.
     ///
     /// @return the lease; it fails with a [ComponentException] if the component cannot be loaded
     CompletableFuture<Lease> acquireLater(String spec, String holder);
@@ -44,7 +44,7 @@ public interface ComponentManager {
     /// Keeps a component's bundles in the cache and the component loaded when memory runs low, or no longer.
     void pin(String component, boolean pinned) throws ComponentException;
 
-    /// Told in words how long work goes on.
+    /// Receives progress messages of a long change.
     interface Progress {
         Progress NONE = text -> {};
 

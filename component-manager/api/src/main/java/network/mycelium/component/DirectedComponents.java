@@ -7,10 +7,10 @@ import java.util.function.Function;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// What directives say of components on this node beside that they run: their settings, and that they run once. It is
-/// kept across restarts, for what ran comes up again before the network is heard. A service; safe from any thread.
+/// kept across restarts, for what ran comes up again before the network is heard. A service; thread-safe.
 ///
-/// Settings go into Configuration Admin, under those of the node's own operator: a key that he set in `config/` stays
-/// his. They are there before a component starts, and change without a restart of anything.
+/// Settings go into Configuration Admin, below the local ones: a key that is set in `config/` wins. They are in effect
+/// before a component starts, and change without a restart.
 @ProviderType
 public interface DirectedComponents {
     /// What is said of one component, or of one instance of it.

@@ -283,9 +283,9 @@ public record Directive(
     /// @param windowSeconds how long a wave must have run well before the next one goes
     /// @param failures how many nodes may fail; with one more all go back
     /// @param paused whether nobody goes any further
-    /// @param order peer ids of the nodes on which the component was to run when this was signed, in the
-    ///     order in which they change. It stays as it is, whoever comes or goes: others change when all of
-    ///     these run well. Set when it is signed
+    /// @param order peer ids of the nodes that were to run the component, in the order in which they change. It
+    ///     is set at signing and ignores later changes of membership: other nodes change when all of these are
+    ///     healthy
     /// @param before what an instance was set to until then, and is again if it fails; of an instance alone, whose
     ///     versions are those of the component
     public record Rollout(
@@ -325,7 +325,7 @@ public record Directive(
             return new Rollout("", canaries, wavePercent, windowSeconds, failures, false, List.of(), before);
         }
 
-        /// The same roll-out of the same nodes, held or let go.
+        /// The same rollout of the same nodes, held or let go.
         public Rollout paused(boolean now) {
             return new Rollout(from, canaries, wavePercent, windowSeconds, failures, now, order, before);
         }
@@ -348,7 +348,7 @@ public record Directive(
         return with(other, Optional.empty(), settings);
     }
 
-    /// The same with another roll-out.
+    /// The same with another rollout.
     public Directive with(Rollout other) {
         return with(versions, Optional.of(other), settings);
     }

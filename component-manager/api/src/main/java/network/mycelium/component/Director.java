@@ -10,7 +10,7 @@ import network.mycelium.identity.IdentityException;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Does on this node what the network directs, and shows how far the network has come. A service while the
-/// node belongs to a network; safe from any thread.
+/// node belongs to a network; thread-safe.
 @ProviderType
 public interface Director {
     /// A directive cannot be given; the message says why, and what to do.
@@ -90,7 +90,7 @@ public interface Director {
         }
     }
 
-    /// How often [#change] begins anew at most.
+    /// The maximum number of attempts of [#change].
     int MOST_TRIES = 10;
 
     /// What is to be directed after what is directed now.
@@ -141,7 +141,7 @@ public interface Director {
     /// @param roles see [Roles#of]
     /// @param untaken roles that it should have and has not, with why
     /// @param maintenance until when it is in maintenance, if it is
-    /// @param components what it runs, and what became of roll-outs there
+    /// @param components what it runs, and what became of rollouts there
     /// @param leftOut how many components its report had no room for
     /// @param status what other bundles tell of themselves there, by name
     record NodeReport(
@@ -201,8 +201,8 @@ public interface Director {
     /// Of this node, now.
     Stage stage();
 
-    /// Puts this node into maintenance, or ends it: what runs on a number of nodes runs elsewhere meanwhile,
-    /// what runs on all goes on, and nothing is loaded or updated here. It ends by itself, and outlives a
+    /// Starts or ends maintenance of this node. Meanwhile its replicas run elsewhere, components directed to all
+    /// nodes keep running, and nothing is loaded or updated here. Maintenance ends by itself and survives a
     /// restart.
     ///
     /// @param until empty: now
@@ -223,7 +223,7 @@ public interface Director {
         return List.of();
     }
 
-    /// Whether a component should run on this node now, for itself or for an instance, whoever needs it there.
+    /// Whether a component should run on this node now, for its own directive or for an instance.
     boolean isDirectedHere(String component);
 
     /// How one member stands to a directive.

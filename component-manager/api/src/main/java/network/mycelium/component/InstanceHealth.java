@@ -6,15 +6,15 @@ import org.osgi.annotation.versioning.ConsumerType;
 /// How the instances of a component do on this node. A whiteboard service of a component that has instances. It is
 /// asked every second and must answer at once; without it an instance counts as healthy when the component runs.
 ///
-/// Others see it: a place is given up when the new one is healthy, and a roll-out goes on when its nodes have been
-/// healthy for a window.
+/// Other members see it: an old replica stops when the new one is healthy, and a rollout continues when its nodes have
+/// been healthy for a window.
 @ConsumerType
 public interface InstanceHealth {
     enum State {
         /// It is on its way, or looked at again.
         STARTING,
         HEALTHY,
-        /// It does not do what it is for. It stays where it is; a roll-out that brought it goes back.
+        /// It does not do what it is for. It stays where it is; a rollout that brought it goes back.
         FAILED,
         /// This node cannot run it, whatever is tried: another one is looked for.
         UNFIT

@@ -11,7 +11,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// What members are to the network: `sclerotium` (full node), `rhizomorph` (adaptive semi-node), `hypha` (client), or
 /// whatever a network needs. A member has the roles of its certificate, those it is promoted to, and those that a rule
 /// gives it; directives select by them. A role may ask for components: a node loads them first and has the role then.
-/// A service while the node belongs to a network; safe from any thread.
+/// A service while the node belongs to a network; thread-safe.
 @ProviderType
 public interface Roles {
     /// @param components what a node with this role runs, as specs of the [ComponentManager]

@@ -21,6 +21,6 @@ public interface StateHandOver {
     /// Takes over. Throws to refuse a schema that it cannot read: the update is then undone.
     void adopt(State state);
 
-    /// The update failed after [#release]: go on as before.
+    /// The update failed after [#release]: resume with the old state.
     void resume();
 }

@@ -6,7 +6,7 @@ import network.mycelium.component.Director.RefusedException;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Which components a kind of task takes, such as `host-vm`: rules that the network signs, so that who brings a task
-/// need not know. A service while the node belongs to a network; safe from any thread.
+/// need not know. A service while the node belongs to a network; thread-safe.
 @ProviderType
 public interface Tasks {
     /// Signs a rule in this node's name.

@@ -67,7 +67,7 @@ public interface BundleStore {
         InputStream open() throws IOException;
     }
 
-    /// The bytes of a cached bundle, for whoever checks them himself.
+    /// The unverified bytes of a cached bundle. The caller must verify them.
     ///
     /// @return empty if it is not in the cache
     Optional<SeekableByteChannel> open(String sha256) throws IOException;

@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// The publisher's side: keys, and a repository folder that any web server or file share can offer.
+/// The publisher's side: keys, and a repository directory that any web server or file share can offer.
 @ProviderType
 public interface Publisher {
     /// A bundle's verdict.
@@ -24,8 +24,8 @@ public interface Publisher {
     /// How long an index holds that is published without saying so.
     Duration VALIDITY = Duration.ofDays(90);
 
-    /// Adds bundles to a repository, and signs each and the new index. A repository that does not exist is made.
-    /// Whoever reads it meanwhile, and whoever finds it after a crash, has the old index or the new one.
+    /// Adds bundles to a repository, which is created if necessary, and signs each bundle and the new index. The
+    /// index is replaced atomically, also in a crash.
     ///
     /// @param bundles none to sign the index as it is for longer
     /// @param expires when nodes that have the index from a web server no longer load from it; [Instant#MAX] for
@@ -46,8 +46,8 @@ public interface Publisher {
     /// Writes a repository into one archive for machines without a network.
     void exportArchive(Path repository, String publisher, Path archive) throws RepositoryException;
 
-    /// Verifies an archive and unpacks it as a repository folder on this node.
+    /// Verifies an archive and unpacks it as a repository directory on this node.
     ///
-    /// @return the folder, ready for [RepositoryIndex#add]
+    /// @return the directory, ready for [RepositoryIndex#add]
     Path importArchive(Path archive, String publisher) throws RepositoryException;
 }

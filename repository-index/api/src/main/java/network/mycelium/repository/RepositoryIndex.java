@@ -17,11 +17,11 @@ import org.osgi.resource.Wiring;
 /// The indexes that this node trusts, and the resolver over all of them.
 ///
 /// An index is an OSGi R5 repository document (OSGi Compendium 132) with an Ed25519 signature in its last line. Its
-/// `increment` is the sequence number: an index older than the one last seen from the same publisher is refused, so
-/// that nobody can bring back a version with a known fault. The signature holds until an instant: from a web server's
-/// index after that nothing new is loaded, so that nobody can hold a mended version back for ever either.
+/// `increment` is the sequence number. An index older than the last one from the same publisher is refused, so nobody
+/// can bring back a faulty version. The signature expires, and nothing new is loaded from a web server's expired index,
+/// so nobody can withhold a fixed version indefinitely.
 ///
-/// Threading: safe from any thread. Reads use the last verified indexes; [#refresh] replaces them as a whole.
+/// Threading: thread-safe. Reads use the last verified indexes; [#refresh] replaces them as a whole.
 @ProviderType
 public interface RepositoryIndex {
     /// A trusted index.
@@ -102,7 +102,7 @@ public interface RepositoryIndex {
     /// Forgets an index. What was installed from it stays.
     void remove(URI location) throws RepositoryException;
 
-    /// Fetches all indexes anew; one that fails keeps its last verified content and tells its problem.
+    /// Fetches all indexes again. One that fails keeps its last verified content and reports its problem.
     List<Source> refresh();
 
     /// Bundles whose symbolic name or component name contains the text, newest version first.

@@ -8,12 +8,12 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// The right to be the only one who does something, until it is closed or lost.
 ///
-/// It ends by this machine's own clock, which neither an operator nor a time server sets, and which goes on while the
-/// process or the machine sleeps. The end comes a third of the authority's term before anybody else can have the
-/// fence: in that time its holder stops. So a node that is cut off or was frozen stops by itself.
+/// It ends by this host's monotonic clock, which nobody sets and which also runs while the process or the host sleeps.
+/// It ends a third of the authority's term before another node can acquire it, and its holder stops in that time. So a
+/// partitioned or frozen node stops by itself.
 ///
-/// Whoever only writes to something shared had better send the token along, and have that refuse a lower one than
-/// it has seen: a node may freeze between a look at its fence and the write.
+/// A holder that writes to shared storage should send the token along, and the storage should refuse a lower token than
+/// it has seen: a node may freeze between checking its fence and writing.
 @ProviderType
 public interface Fence extends AutoCloseable {
     String name();

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// node of one, grants them to itself, with tokens that grow over restarts. In a larger network without an authority
 /// nobody has any.
 ///
-/// A service; safe from any thread.
+/// A service; thread-safe.
 @ProviderType
 public interface Fencing {
     /// What a directive runs once has its fence under this and the directive's key, `COMPONENT` or

@@ -3,15 +3,15 @@ package network.mycelium.component.fence;
 import java.time.Duration;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/// Grants the fences of a network. Whoever can decide for all its nodes registers this service on each of them; the
-/// one that the charter names is asked. Safe from any thread; a call may take some seconds.
+/// Grants the fences of a network. A component that can decide for all nodes registers this service on each of them,
+/// and the charter names the one that is used. Thread-safe; a call may take some seconds.
 ///
 /// An authority promises:
 /// 1. It grants a name to nobody else before a whole term has passed since it last answered the holder, by a clock that
 ///    nobody sets; or before the holder has released it.
 /// 2. Of two grants of a name the later one has the greater token.
-/// 3. When it begins, it takes an epoch that is not less than [Fencing#epoch] of any of its nodes, and waits for its
-///    longest term before it grants anything: fences of whoever granted them before have ended then.
+/// 3. When it starts, it takes an epoch that is not less than [Fencing#epoch] of any of its nodes, and waits for its
+///    longest term before it grants anything. The fences of the previous authority have ended by then.
 /// 4. It grants a node nothing of an epoch less than that node's [Fencing#epoch]: who joins may have given itself
 ///    fences, or had those of another network. A later epoch begins then.
 @ConsumerType

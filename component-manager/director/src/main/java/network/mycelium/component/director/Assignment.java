@@ -33,7 +33,7 @@ record Assignment(
         RUN,
         /// It runs in these versions for as long as somebody here needs it.
         ON_DEMAND,
-        /// Whatever of it runs goes on, and nothing is begun.
+        /// A loaded version keeps running, and none is loaded.
         KEEP
     }
 

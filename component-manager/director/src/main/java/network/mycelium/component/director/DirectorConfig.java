@@ -12,28 +12,33 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     int MAX_ALONE = 24 * 3600;
 
     @AttributeDefinition(
-            description = "Seconds of silence after which what a member ran is loaded elsewhere, and for which one that"
-                    + " comes back must be there before it takes its place again; 0 to 3600",
+            description = "Former name of failover.seconds, used if that is not set",
             min = "0",
             max = "3600")
     int patience_seconds() default 5;
 
     @AttributeDefinition(
-            description = "Seconds for which a node that boots and hears nobody begins nothing, before it takes itself"
-                    + " for alone; 0 to 86400",
+            description = "Seconds until the components of an unreachable member are rescheduled, and until they"
+                    + " return to it; -1 uses patience.seconds",
+            min = "-1",
+            max = "3600")
+    int failover_seconds() default -1;
+
+    @AttributeDefinition(
+            description = "Seconds that a booting node waits for a member before it schedules alone; 0 to 86400",
             min = "0",
             max = "86400")
     int alone_seconds() default 30;
 
     @AttributeDefinition(
-            description = "Percent of the machine's memory that instances, such as containers, may reserve; 0: this"
-                    + " node takes none",
+            description = "Percent of the host's memory that instances, such as containers, may reserve; 0 disables"
+                    + " instances on this node",
             min = "0",
             max = "100")
     int instance_memory_percent() default 80;
 
     @AttributeDefinition(
-            description = "Devices for instances that this node does not find by itself, each KIND=COUNT, as fpga=2;"
-                    + " gpu=0 keeps what it finds from them" + " (format: name=count)")
+            description = "Devices for instances that this node does not detect, each KIND=COUNT, as fpga=2;"
+                    + " gpu=0 hides the detected GPUs (format: name=count)")
     String[] instance_devices() default {};
 }

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
 
-/// Until when this node is in maintenance, kept in a file of one line. Safe from any thread.
+/// Until when this node is in maintenance, kept in a file of one line. Thread-safe.
 final class Maintenance {
     private static final Logger LOG = System.getLogger(Maintenance.class.getName());
 

@@ -150,8 +150,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         this.publisher = new DirectivePublisher(
                 statements, desired, observed, indexes, directedComponents, ledger::view, loop::isClosed);
         this.config = config;
-        LongSupplier patience =
-                () -> 1000L * Math.clamp(this.config.patience_seconds(), 0, DirectorConfig.MAX_PATIENCE);
+        LongSupplier patience = () -> failoverMillis(this.config);
         this.detector = new FailureDetector(patience);
         this.instances = new InstanceDirection(state, this.directedComponents, () -> healths, ledger, patience);
         this.phase = new BootPhase(
@@ -160,6 +159,11 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
         this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger);
+    }
+
+    private static long failoverMillis(DirectorConfig config) {
+        int seconds = config.failover_seconds() < 0 ? config.patience_seconds() : config.failover_seconds();
+        return 1000L * Math.clamp(seconds, 0, DirectorConfig.MAX_PATIENCE);
     }
 
     @Activate
@@ -171,7 +175,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         heap.watch(loop::wake);
     }
 
-    /// Settings change while all goes on: what runs once keeps its fence.
+    /// Applies new settings without a restart, so singletons keep their fences.
     @Modified
     void modified(DirectorConfig changed) {
         config = changed;
@@ -184,7 +188,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         } catch (OutOfMemoryError e) {
             // First, because logging needs memory too. The version that fills the heap must be rolled back.
             heap.exhausted();
-            LOG.log(Level.WARNING, "this node has no memory left", e);
+            LOG.log(Level.WARNING, "this node is out of memory", e);
         }
     }
 
@@ -374,7 +378,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
             LOG.log(Level.INFO, "maintenance: {0}", until.map(Instant::toString).orElse("over"));
             loop.wake();
         } catch (IOException e) {
-            throw new RefusedException("Maintenance cannot be kept on disk: " + e, e);
+            throw new RefusedException("The maintenance state cannot be stored: " + e, e);
         }
     }
 
@@ -384,7 +388,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
             try {
                 one.close();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "a listener was not taken back", e);
+                LOG.log(Level.WARNING, "a listener was not removed", e);
             }
         }
         loop.close();

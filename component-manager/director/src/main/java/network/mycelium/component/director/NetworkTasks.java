@@ -44,7 +44,7 @@ public final class NetworkTasks implements Tasks {
         if (components == null) {
             throw new ComponentException(
                     ComponentException.Kind.NOT_FOUND,
-                    "The network knows no task %s; `network tasks` shows those it knows.".formatted(task));
+                    "There is no task %s; `network tasks` lists the tasks.".formatted(task));
         }
         List<Lease> held = new ArrayList<>();
         try {

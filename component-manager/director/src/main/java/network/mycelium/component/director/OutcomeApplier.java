@@ -31,7 +31,7 @@ record OutcomeApplier(Reconciler reconciler, DirectedInstances components) {
         try {
             components.hold(AssignedTerms.withFenced(outcome.fencedComponents(), terms), instances);
         } catch (ComponentException e) {
-            LOG.log(Level.WARNING, "settings stay as they were; it is tried again: " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "the directed settings were not applied, which is retried: " + e.getMessage(), e);
         }
     }
 

@@ -87,7 +87,7 @@ final class Reconciler {
                     run(one);
                 }
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "what is wanted of " + one.spec() + " failed unexpectedly", e);
+                LOG.log(Level.WARNING, "applying the directive for " + one.spec() + " failed unexpectedly", e);
                 fail(one, e.toString());
             }
         }
@@ -182,7 +182,7 @@ final class Reconciler {
             return false;
         }
         String problem =
-                "it ran and was taken back to %s here; `component history %s` says why. It is not tried again until something else is directed"
+                "it was rolled back to %s here; `component history %s` shows why. It is not retried until the directive changes"
                         .formatted(loaded.getFirst().version(), wanted.component());
         failures.put(wanted.component(), new Failure(wanted, problem, 0, BACKOFF.max(), indexes.get(), true));
         LOG.log(Level.WARNING, "{0}: {1}", wanted.spec(), problem);

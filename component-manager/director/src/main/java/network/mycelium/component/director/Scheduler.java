@@ -29,7 +29,7 @@ import network.mycelium.component.director.statement.InstanceCodec;
 final class Scheduler {
     /// @param wanted what should be so here, the most important first
     /// @param elsewhere components that the network speaks of and that should not run here
-    /// @param courses why roll-outs do not go on here, by component
+    /// @param courses why rollouts do not proceed here, by component
     /// @param ignored directives that could not be worked out
     /// @param fenced components that run under a fence, with whether this node should have that
     record Outcome(
@@ -77,8 +77,8 @@ final class Scheduler {
         this.rollouts = rollouts;
     }
 
-    /// @param hasHeard whether this node has heard anybody since it booted, or waited long enough: before,
-    ///     what ran when it ended goes on, and nothing else is begun
+    /// @param hasHeard whether this node has reached a member since it booted, or waited long enough. Until then
+    ///     it keeps what it ran before, and starts nothing else
     /// @param held components whose fence this node has
     Outcome decide(
             DesiredState.Directives desired, LocalRoles roles, NetworkView view, boolean hasHeard, Set<String> held) {
@@ -104,7 +104,7 @@ final class Scheduler {
                         DirectiveCodec.KIND,
                         directive.component(),
                         directive.signers(),
-                        "this node cannot work it out: " + e));
+                        "this node cannot compute its placement: " + e));
                 wanted.add(Assignment.kept(directive.component()));
             }
         }
@@ -140,8 +140,8 @@ final class Scheduler {
         return Optional.of(isTurn ? now : now.withSettingsKept());
     }
 
-    /// Whoever has the fence keeps it for as long as it may run the component at all: what runs once had better not
-    /// move because somebody came.
+    /// The holder keeps the fence for as long as it may run the component, so a new member does not move a
+    /// singleton.
     private static boolean isFencedHere(Directive directive, NetworkView view, boolean hasHeard, boolean isHeld) {
         if (isHeld) {
             LiveMember self = view.living().get(view.self());

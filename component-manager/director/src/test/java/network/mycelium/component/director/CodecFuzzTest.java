@@ -278,6 +278,6 @@ class CodecFuzzTest {
         assertThat(read.roles()).isEmpty();
         assertThat(read.problem()).isNotEmpty().doesNotContain("\u001b");
         assertThat(read.resources()).isEqualTo(Resources.NONE);
-        assertThat(NodeState.parse(new byte[] {(byte) 0xff}).problem()).startsWith("it is no report");
+        assertThat(NodeState.parse(new byte[] {(byte) 0xff}).problem()).startsWith("invalid report");
     }
 }

@@ -74,10 +74,16 @@ final class FakeNetwork {
         DirectorConfig config = only(
                 DirectorConfig.class,
                 Map.of(
-                        "patience_seconds", a -> 0,
-                        "alone_seconds", a -> 0,
-                        "instance_memory_percent", a -> 80,
-                        "instance_devices", a -> new String[] {"fpga=2", "gpu=0"}));
+                        "patience_seconds",
+                        a -> 5,
+                        "failover_seconds",
+                        a -> 0,
+                        "alone_seconds",
+                        a -> 0,
+                        "instance_memory_percent",
+                        a -> 80,
+                        "instance_devices",
+                        a -> new String[] {"fpga=2", "gpu=0"}));
         var roles = new NetworkRoles(identity(), spread(), presence());
         Host host = only(Host.class, Map.of("id", a -> self, "handle", a -> (AutoCloseable) () -> {}));
         return new NetworkDirector(

@@ -345,7 +345,7 @@ class NetworkDirectorTest {
         assertThatThrownBy(() -> director.direct(set("quoat", "1"), true)).hasMessageContaining("no setting quoat");
         assertThatThrownBy(() -> director.direct(set("token", "1"), true)).hasMessageContaining("looks secret");
         network.directed.unavailable = true;
-        assertThatThrownBy(() -> director.direct(set("quota", "1"), true)).hasMessageContaining("Say PID/KEY=VALUE");
+        assertThatThrownBy(() -> director.direct(set("quota", "1"), true)).hasMessageContaining("Write PID/KEY=VALUE");
         assertThat(network.statements).isEmpty();
         assertThat(director.direct(set("other.pid/quota", "1"), true).settings())
                 .containsKey("other.pid/quota");

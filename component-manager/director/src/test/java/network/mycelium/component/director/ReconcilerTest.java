@@ -106,10 +106,10 @@ class ReconcilerTest {
             reconcile(wanted("weather", "2.0.0", Mode.RUN, 2));
             assertThat(loaded()).containsExactly("weather 1.0.0");
         }
-        assertThat(failed).singleElement().satisfies(why -> assertThat(why).contains("taken back to 1.0.0"));
+        assertThat(failed).singleElement().satisfies(why -> assertThat(why).contains("rolled back to 1.0.0"));
         assertThat(reconciler.running())
                 .anyMatch(
-                        r -> r.state().equals(NodeState.MISSING) && r.problem().contains("taken back"));
+                        r -> r.state().equals(NodeState.MISSING) && r.problem().contains("rolled back"));
         reconcile(wanted("weather", "2.0.0", Mode.RUN, 3));
         assertThat(loaded()).containsExactly("weather 2.0.0");
     }

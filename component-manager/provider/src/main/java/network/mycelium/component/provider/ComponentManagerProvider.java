@@ -97,7 +97,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 context,
                 millis(ManagerConfig::start_timeout_millis),
                 millis(ManagerConfig::stop_timeout_millis),
-                millis(ManagerConfig::stop_patience_millis));
+                millis(now -> now.stop_grace_millis() < 0 ? now.stop_patience_millis() : now.stop_grace_millis()));
         this.startFailures = installed.failures();
         var readiness = new Readiness(context, installed);
         Path state = Path.of(context.getProperty("mycelium.home"), "state");

@@ -191,7 +191,7 @@ final class ComponentRecovery implements Supervisor.Ward {
                 changes.takeBack(component, problem, clock.getAsLong());
                 return;
             } catch (ComponentException e) {
-                LOG.log(Level.WARNING, "no way back for {0}: {1}", component.key(), e.getMessage());
+                LOG.log(Level.WARNING, "{0} cannot be rolled back: {1}", component.key(), e.getMessage());
             }
         }
         changes.quarantine(component, problem, clock.getAsLong());

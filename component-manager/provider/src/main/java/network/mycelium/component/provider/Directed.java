@@ -72,8 +72,8 @@ final class Directed implements DirectedComponents, AutoCloseable {
                 .anyMatch(record -> record.name().equals(component) && !record.quarantined());
     }
 
-    /// What must run once does not start with the node, whoever wanted or needs it: it needs a fence first. Where it
-    /// is not known any more what that is, nothing comes up that only the network wanted; it says so again.
+    /// A singleton does not start with the node, because it needs a fence first. If the record of singletons is
+    /// lost, no component starts that only the network wanted, until the network directs it again.
     void holdBack() {
         if (Files.notExists(genesis) && !terms.held().isEmpty()) {
             forget();
@@ -92,7 +92,7 @@ final class Directed implements DirectedComponents, AutoCloseable {
         try {
             terms.hold(List.of());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "what the network directed that this node has left is still on the disk", e);
+            LOG.log(Level.WARNING, "the directives of the former network were not removed from the disk", e);
         }
     }
 
@@ -110,8 +110,7 @@ final class Directed implements DirectedComponents, AutoCloseable {
             LOG.log(Level.INFO, "not started, as they may need a fence first: {0}", String.join(", ", left));
         } catch (ComponentException e) {
             // To start it all the same could be the second of it.
-            throw new IllegalStateException(
-                    "What must run once cannot be left out of what starts: " + e.getMessage(), e);
+            throw new IllegalStateException("Singletons cannot be excluded from the start: " + e.getMessage(), e);
         } finally {
             changes.lock().unlock();
         }
@@ -123,7 +122,7 @@ final class Directed implements DirectedComponents, AutoCloseable {
             terms.hold(all);
         } catch (IOException e) {
             throw new ComponentException(
-                    Kind.STORAGE, "What is directed of components cannot be kept: %s.".formatted(e.getMessage()), e);
+                    Kind.STORAGE, "The directed settings cannot be stored: %s.".formatted(e.getMessage()), e);
         }
     }
 

@@ -14,11 +14,14 @@ public @interface ManagerConfig {
     @AttributeDefinition(description = "Milliseconds that a bundle may take to stop", min = "0")
     long stop_timeout_millis() default 5_000;
 
-    @AttributeDefinition(
-            description = "Milliseconds that a component which runs once waits for the one before it, if that still"
-                    + " stops. Then it starts beside it",
-            min = "0")
+    @AttributeDefinition(description = "Former name of stop.grace.millis, used if that is not set", min = "0")
     long stop_patience_millis() default 30_000;
+
+    @AttributeDefinition(
+            description = "Milliseconds that a singleton waits for its predecessor to stop before it starts beside it;"
+                    + " -1 uses stop.patience.millis",
+            min = "-1")
+    long stop_grace_millis() default -1;
 
     @AttributeDefinition(description = "Milliseconds that fetching one bundle may take", min = "0")
     long fetch_timeout_millis() default 600_000;
@@ -28,15 +31,19 @@ public @interface ManagerConfig {
             min = "0")
     long ready_timeout_millis() default 10_000;
 
-    @AttributeDefinition(
-            description = "Milliseconds that a command waits for its component while that is being loaded",
-            min = "0")
+    @AttributeDefinition(description = "Former name of command.wait.millis, used if that is not set", min = "0")
     long command_patience_millis() default 10_000;
+
+    @AttributeDefinition(
+            description =
+                    "Milliseconds that a command waits for its component to load; -1 uses command.patience.millis",
+            min = "-1")
+    long command_wait_millis() default -1;
 
     @AttributeDefinition(description = "Milliseconds that a component stays loaded after its last lease", min = "0")
     long linger_millis() default 60_000;
 
-    @AttributeDefinition(description = "Milliseconds between two looks at the health of the components", min = "0")
+    @AttributeDefinition(description = "Milliseconds between health checks of the components", min = "0")
     long health_interval_millis() default 5_000;
 
     @AttributeDefinition(

@@ -6,7 +6,7 @@ import network.mycelium.component.ComponentManager.Progress;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.plan.Draft;
 
-/// What a change has to wait for while others may go on: bundles that a source sends, and older ones that still stop.
+/// What a change waits for without blocking other changes: downloads, and older bundles that are still stopping.
 /// Thread-safe.
 final class Preparation {
     private final BundleFetcher fetcher;

@@ -89,7 +89,7 @@ record SetRestorer(BundleStore store, BundleFetcher fetcher, InstalledBundles in
         BundleRef ref = set.bundles().get(digest);
         if (ref == null) {
             throw new ComponentException(
-                    Kind.NOT_FOUND, "the journal does not say what it is; load the component that needs it anew");
+                    Kind.NOT_FOUND, "the journal has no record of it; load the component that needs it again");
         }
         if (!store.contains(digest)) {
             throw new ComponentException(

@@ -118,7 +118,7 @@ final class Supervisor implements AutoCloseable {
                 return;
             } catch (RuntimeException | OutOfMemoryError e) {
                 // Out of memory: unloading what nobody needs may help.
-                LOG.log(Level.ERROR, "the supervisor failed and goes on", e);
+                LOG.log(Level.ERROR, "a pass of the supervisor failed, and is retried", e);
             }
         }
     }

@@ -81,7 +81,7 @@ class ChangeRunnerTest {
         assertThat(bench.runner.restore(bench.changes.set(), Duration.ofSeconds(1)))
                 .singleElement()
                 .asString()
-                .contains("the unknown bundle", "load the component that needs it anew");
+                .contains("the unknown bundle", "load the component that needs it again");
         assertThat(bench.active()).containsExactly("b 1.0.0");
         assertThat(bench.care.problem(bench.component("a@1.0.0"))).contains("is not installed");
         assertThat(bench.draft(Kind.LOAD, "a").plan().keep())

@@ -44,8 +44,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// Follows what the network says about publishers: fetches each approved index from the members, trusts it as any other
-/// index that an operator adds, gives bundles and indexes to whoever asks, and keeps its share of them.
+/// Follows the network's approved publishers. It fetches each approved index from the members and trusts it like one
+/// that an operator added. It serves bundles and indexes to members, and stores this node's share of them.
 @Component(configurationPid = PeersConfig.PID)
 @Designate(ocd = PeersConfig.class)
 public final class PeerRepository implements NetworkRepository, BundleSource {
@@ -336,13 +336,13 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     @Deactivate
     void deactivate() throws InterruptedException {
         loop.close();
-        // Else a slow member would hold up whoever waits for a fetch, and the node's stop with them.
+        // Otherwise a slow member would delay the callers of a fetch, and with them the node's shutdown.
         fetcher.close();
         for (AutoCloseable offer : offers) {
             try {
                 offer.close();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "something was not taken back", e);
+                LOG.log(Level.WARNING, "a registration was not removed", e);
             }
         }
         loop.join();

@@ -8,14 +8,14 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @interface PeersConfig {
     String PID = "network.mycelium.repository.peers";
 
-    @AttributeDefinition(description = "Whether this node keeps its share of the network's bundles")
+    @AttributeDefinition(description = "Whether this node stores its share of the network's bundles")
     boolean copies() default true;
 
-    @AttributeDefinition(description = "Bytes of the network's bundles that this node keeps for it at most", min = "0")
+    @AttributeDefinition(description = "Maximum bytes of the network's bundles that this node stores", min = "0")
     long quota_bytes() default 1L << 30;
 
     @AttributeDefinition(
-            description = "Seconds for which the living members must be the same before copies move",
+            description = "Seconds for which the membership must be stable before replicas move",
             min = "0")
     int settle_seconds() default 10;
 }

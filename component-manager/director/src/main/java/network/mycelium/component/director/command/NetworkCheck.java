@@ -63,7 +63,7 @@ public final class NetworkCheck implements HealthCheck {
         if (member && !silent.isEmpty()) {
             problems.add(
                     new Problem(
-                            "%d of %d members are heard; silent: %s"
+                            "%d of %d members are alive; unreachable: %s"
                                     .formatted(
                                             heard,
                                             nodes.size(),
@@ -72,19 +72,17 @@ public final class NetworkCheck implements HealthCheck {
                                                     silent.stream()
                                                             .map(NodeReport::name)
                                                             .toList())),
-                            "see that they run and can be reached (`p2p peers`, `p2p connect`); one that is gone for good: `network revoke`"));
+                            "check that they run and are reachable (`p2p peers`, `p2p connect`); run `network revoke` for one that is lost"));
         }
         nodes.stream().filter(node -> node.peer().equals(peer)).forEach(node -> here(node, problems));
         there.directives().forEach(directive -> unplaced(there, directive, problems));
         there.ignored().stream()
                 // What one member reports must not make all others look unwell.
                 .filter(one -> !one.kind().equals("report"))
-                .forEach(
-                        one -> problems.add(
-                                new Problem(
-                                        "%s %s is not followed: %s".formatted(one.kind(), one.key(), one.why()),
-                                        "give it again, corrected, or take it back (`network undirect`); `network directives` tells who signed it")));
-        return new Finding("%d of %d members heard".formatted(heard, nodes.size()), problems);
+                .forEach(one -> problems.add(new Problem(
+                        "%s %s is not followed: %s".formatted(one.kind(), one.key(), one.why()),
+                        "correct it, or remove it with `network undirect`; `network directives` shows its signers")));
+        return new Finding("%d of %d members alive".formatted(heard, nodes.size()), problems);
     }
 
     static Optional<Problem> stalled(Duration sinceLastPass) {
@@ -117,12 +115,12 @@ public final class NetworkCheck implements HealthCheck {
                 .filter(component -> UNDONE.contains(component.state()) || isFailedInstance(component))
                 .forEach(c -> problems.add(new Problem(
                         "%s is directed to run here and is %s: %s".formatted(c.component(), c.state(), c.problem()),
-                        "mend what it says, or direct another version; `network plan` and `component why "
-                                + c.component().split("/", 2)[0] + "` tell more")));
+                        "fix the cause, or direct another version; `network plan` and `component why "
+                                + c.component().split("/", 2)[0] + "` show details")));
         node.untaken()
                 .forEach((role, why) -> problems.add(new Problem(
                         "the role %s is not taken: %s".formatted(role, why),
-                        "provide what it takes, or `network demote` this node")));
+                        "meet its requirements, or `network demote` this node")));
     }
 
     /// The check of components does not see instances.

@@ -294,7 +294,7 @@ public final class NetworkCommands implements CommandGroup {
                         true));
     }
 
-    /// It may hold no more: whoever gave a newer one at the same time replaced it.
+    /// A concurrent, newer directive may have replaced it.
     private Object told(Directive given) {
         Statements said = NetworkIdentity.needed(statements);
         return said.waits("directive", given.key())

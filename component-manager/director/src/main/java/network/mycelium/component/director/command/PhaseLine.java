@@ -31,15 +31,16 @@ public final class PhaseLine implements StatusLine {
     public Object value() {
         Director there = director;
         if (there == null) {
-            return "bootstrap: in no network; `network init` makes one, `network join` joins one";
+            return "bootstrap: in no network; `network init` creates one, `network join` joins one";
         }
         // This node hears itself.
         long others = there.nodes().size() - 1L;
         long heard = there.nodes().stream().filter(NodeReport::alive).count() - 1;
         return switch (there.stage()) {
-            case DISCOVERY -> "discovery: hears none of %d other members yet".formatted(others);
+            case DISCOVERY -> "discovery: none of %d other members is reachable yet".formatted(others);
             case REGISTRATION ->
-                "registration: hears %d of %d other members, and gives all time to answer".formatted(heard, others);
+                "registration: %d of %d other members are reachable; waiting for their reports"
+                        .formatted(heard, others);
             case SETTLED -> managed(management);
         };
     }

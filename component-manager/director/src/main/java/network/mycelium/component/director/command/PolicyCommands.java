@@ -149,7 +149,7 @@ public final class PolicyCommands implements CommandGroup {
         Table table = Table.of("component", "state", "made", "settings", "after a rollback", "rolled back", "reason");
         var desired = new DesiredState(said);
         desired.policies().forEach(held -> row(table, held, "holds"));
-        // Whoever votes on them reads here what they would do.
+        // Validators see here what they vote on.
         desired.proposedPolicies().forEach(one -> row(table, new Policy.Held(one, Optional.empty()), "proposed"));
         return table;
     }

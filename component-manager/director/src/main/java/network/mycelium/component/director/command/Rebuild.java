@@ -14,7 +14,7 @@ import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 
-/// What it takes that a network goes on without members who are lost for good: they have no say any more, and nobody
+/// The steps that let a network continue without permanently lost members. These lose their authority, and no node
 /// waits for them.
 ///
 /// @param self this node

@@ -71,7 +71,7 @@ record Choice(Optional<FencingAuthority> authority, String problem) {
                 : new Choice(
                         Optional.empty(),
                         named.equals(FencingAuthority.QUORUM)
-                                ? "nobody in this network gives fences: its charter leaves that to the quorum, which is not there"
-                                : "nobody in this network gives fences: it has no primary spore");
+                                ? "this network has no fencing authority: its charter names the validators, which are unavailable"
+                                : "this network has no fencing authority: it has no primary spore");
     }
 }

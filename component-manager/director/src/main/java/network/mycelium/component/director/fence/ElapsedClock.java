@@ -5,9 +5,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongSupplier;
 
-/// Nanoseconds since some moment, by a clock that nobody sets and that also counts while the machine sleeps: Linux's
-/// `/proc/uptime`, to a hundredth of a second. Elsewhere [System#nanoTime], which may stand still in that time.
-/// Thread-safe.
+/// Nanoseconds on a monotonic clock that also counts while the host sleeps: Linux's `/proc/uptime`, to a hundredth of a
+/// second. Elsewhere it is [System#nanoTime], which may pause during sleep. Thread-safe.
 final class ElapsedClock implements LongSupplier {
     private static final int MOST = 64;
     private static final long NANOS_OF_DIGIT = 10_000_000;

@@ -52,7 +52,7 @@ final class EndFiles {
             } catch (IOException e) {
                 LOG.log(
                         Level.WARNING,
-                        "the end of the fence {0} is not told to others, who therefore stop sooner: {1}",
+                        "the expiry of the fence {0} was not written, so its processes stop sooner: {1}",
                         fence,
                         e);
             }

@@ -81,11 +81,11 @@ final class EpochFile {
                 return Optional.of(new Content(
                         Long.parseLong(line.group(2)), Use.valueOf(line.group(3).toUpperCase(Locale.ROOT))));
             }
-            LOG.log(Level.WARNING, "{0} is damaged; the other copy counts", file);
+            LOG.log(Level.WARNING, "{0} is damaged; the other copy is used", file);
         } catch (NoSuchFileException e) {
-            LOG.log(Level.INFO, "{0} is not there; the other copy counts", file);
+            LOG.log(Level.INFO, "{0} is missing; the other copy is used", file);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "{0} cannot be read; the other copy counts: {1}", file, e);
+            LOG.log(Level.WARNING, "{0} cannot be read; the other copy is used: {1}", file, e);
         }
         return Optional.empty();
     }

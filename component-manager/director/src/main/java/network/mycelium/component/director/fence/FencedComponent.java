@@ -239,6 +239,6 @@ final class FencedComponent {
     /// This node ends, or what directs it.
     synchronized void end() {
         wanted = false;
-        giveUp("it must run once, and nobody looks after its fence");
+        giveUp("it must run once, and its fence is no longer renewed");
     }
 }

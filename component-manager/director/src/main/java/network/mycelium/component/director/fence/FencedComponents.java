@@ -58,8 +58,8 @@ public final class FencedComponents implements AutoCloseable {
         fenced.forEach((name, isWanted) -> of(name).follow(isWanted));
     }
 
-    /// Takes over the fences that this node has already for these. What took its own, before it was directed to run
-    /// once, goes on.
+    /// Adopts the fences that this node already has for these components. A component that acquired its own fence
+    /// before it was directed to run once keeps running.
     public void adopt(Stream<String> components) {
         components
                 .filter(name -> !all.containsKey(name)

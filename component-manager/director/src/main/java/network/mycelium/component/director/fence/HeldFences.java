@@ -71,11 +71,11 @@ final class HeldFences {
     Fence acquire(String name) throws FencingException {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "\"%s\" is no name of a fence: that has 1 to 200 letters, digits, '.', '_', '-' and '/'"
+                    "Invalid fence name \"%s\": expected 1 to 200 letters, digits, '.', '_', '-' and '/'"
                             .formatted(name));
         }
         if (!taken.add(name)) {
-            throw new FencingException(Kind.HELD, "This node has the fence %s, or asks for it.".formatted(name));
+            throw new FencingException(Kind.HELD, "This node already holds or requests the fence %s.".formatted(name));
         }
         var answer = new CompletableFuture<Fence>();
         boolean isAsked = false;
@@ -97,18 +97,19 @@ final class HeldFences {
             answer.cancel(false);
             Thread.currentThread().interrupt();
             throw new FencingException(
-                    Kind.UNAVAILABLE, "Interrupted while the fence %s was asked for.".formatted(name), e);
+                    Kind.UNAVAILABLE, "Interrupted while the fence %s was requested.".formatted(name), e);
         } catch (ExecutionException e) {
             throw switch (e.getCause()) {
                 case FencingException refusal -> refusal;
                 case TimeoutException late ->
                     new FencingException(
                             Kind.UNAVAILABLE,
-                            "Nobody answered within %d s who was asked for the fence %s."
+                            "The authority did not respond within %d s to the request for the fence %s."
                                     .formatted(ANSWER.toSeconds(), name),
                             late);
                 case Throwable other ->
-                    new FencingException(Kind.UNAVAILABLE, "The fence %s cannot be had: %s.".formatted(name, other), e);
+                    new FencingException(
+                            Kind.UNAVAILABLE, "The fence %s cannot be acquired: %s.".formatted(name, other), e);
             };
         }
     }
@@ -124,7 +125,7 @@ final class HeldFences {
             tellEnd(fence);
             if (closed) {
                 fence.close();
-                throw new FencingException(Kind.UNAVAILABLE, "This node gives no fences any more: it ends.");
+                throw new FencingException(Kind.UNAVAILABLE, "This node is stopping, and grants no more fences.");
             }
             if (!answer.complete(fence)) {
                 fence.close();
@@ -142,7 +143,8 @@ final class HeldFences {
         try {
             see(authority, grant);
             if (!fence.isHeld()) {
-                throw new FencingException(Kind.UNAVAILABLE, "The fence %s came when it was over.".formatted(name));
+                throw new FencingException(
+                        Kind.UNAVAILABLE, "The fence %s had expired when it arrived.".formatted(name));
             }
             return fence;
         } catch (FencingException e) {
@@ -167,7 +169,7 @@ final class HeldFences {
             }
         } catch (IOException e) {
             throw new FencingException(
-                    Kind.UNAVAILABLE, "Which tokens this node has seen is not known: " + e.getMessage() + ".", e);
+                    Kind.UNAVAILABLE, "The last fencing token of this node is unknown: " + e.getMessage() + ".", e);
         }
     }
 
@@ -205,14 +207,14 @@ final class HeldFences {
             Choice now = choice.get();
             List.copyOf(held.values()).forEach(fence -> look(fence, now));
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.WARNING, "fences are not renewed; it is tried again", e);
+            LOG.log(Level.WARNING, "fences were not renewed, which is retried", e);
         } finally {
             choosing.set(false);
         }
     }
 
-    /// While the authority is not there for a moment a fence goes on until its end; but who is alone no more has no
-    /// say.
+    /// A fence lasts until its end while the authority is briefly absent. A node that is no longer alone loses
+    /// its own authority.
     private void look(HeldFence fence, Choice now) {
         if (now.authority().isEmpty()) {
             if (fence.authority().equals(SelfAuthority.NAME)) {
@@ -222,7 +224,7 @@ final class HeldFences {
         }
         FencingAuthority authority = now.authority().get();
         if (!authority.name().equals(fence.authority())) {
-            end(fence, "fences are given by %s now, no more by %s".formatted(authority.name(), fence.authority()));
+            end(fence, "the fencing authority is now %s, no longer %s".formatted(authority.name(), fence.authority()));
         } else if (fence.beginRenewal()) {
             calls.execute(() -> renew(authority, fence));
         }
@@ -234,10 +236,10 @@ final class HeldFences {
         try {
             renewed = authority.renew(fence.grant());
             if (!renewed) {
-                end(fence, authority.name() + " gives it to this node no more");
+                end(fence, authority.name() + " no longer grants it to this node");
             }
         } catch (FencingException | RuntimeException e) {
-            LOG.log(Level.WARNING, "the fence {0} is not renewed, and is asked for again: {1}", fence.name(), e);
+            LOG.log(Level.WARNING, "the fence {0} was not renewed, which is retried: {1}", fence.name(), e);
         } finally {
             fence.answered(renewed, asked);
             tellEnd(fence);
@@ -303,6 +305,6 @@ final class HeldFences {
     /// before their term is over.
     void endAll() {
         closed = true;
-        List.copyOf(held.values()).forEach(fence -> end(fence, "this node gives no fences any more"));
+        List.copyOf(held.values()).forEach(fence -> end(fence, "this node grants no more fences"));
     }
 }

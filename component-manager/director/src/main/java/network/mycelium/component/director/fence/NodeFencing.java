@@ -43,7 +43,7 @@ public final class NodeFencing implements Fencing, BackupSource {
     private final EpochFile epochs;
     private final Path genesis;
     private final SelfAuthority alone;
-    /// Platform threads: virtual ones wait where others keep all processors busy, and a fence ends meanwhile.
+    /// Platform threads, because virtual ones starve when all CPUs are busy, and a fence would expire meanwhile.
     private final ExecutorService calls = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("fence").factory());
     private final HeldFences fences;
@@ -115,7 +115,7 @@ public final class NodeFencing implements Fencing, BackupSource {
         try {
             return epochs.read().next();
         } catch (IOException e) {
-            throw new IllegalStateException("Which tokens this node has seen is not known: " + e.getMessage(), e);
+            throw new IllegalStateException("The last fencing token of this node is unknown: " + e.getMessage(), e);
         }
     }
 

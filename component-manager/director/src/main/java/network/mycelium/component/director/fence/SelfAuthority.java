@@ -64,7 +64,7 @@ final class SelfAuthority implements FencingAuthority {
             }
         } catch (IOException e) {
             throw new FencingException(
-                    Kind.UNAVAILABLE, "This node cannot give itself a fence: " + e.getMessage() + ".", e);
+                    Kind.UNAVAILABLE, "This node cannot grant itself a fence: " + e.getMessage() + ".", e);
         }
         ends.put(name, now + term.toNanos());
         return new Grant(name, epoch, ++number, term);
@@ -81,7 +81,7 @@ final class SelfAuthority implements FencingAuthority {
         if (end - now > 0) {
             throw new FencingException(
                     Kind.HELD,
-                    "There is a fence again in %d s: %s.".formatted(Math.ceilDiv(end - now, 1_000_000_000L), why));
+                    "A fence is available again in %d s: %s.".formatted(Math.ceilDiv(end - now, 1_000_000_000L), why));
         }
     }
 
@@ -103,7 +103,7 @@ final class SelfAuthority implements FencingAuthority {
                 file.write(new Content(epoch, Use.OWN));
             } catch (IOException e) {
                 throw new FencingException(
-                        Kind.UNAVAILABLE, "That no fence is held any more is not on the disk: " + e.getMessage(), e);
+                        Kind.UNAVAILABLE, "The release of the last fence was not stored: " + e.getMessage(), e);
             }
         }
     }

@@ -69,7 +69,7 @@ record DirectiveParts(Director director, DirectedComponents components, Set<Stri
         Optional<Directive.Rollout> under = now.flatMap(Directive::rollout).filter(rollout -> asked.once() == Once.NO);
         Directive wanted = isMoved
                 ? directive(part, fields, Set.of(), now).set(asked.settings())
-                // What is on its way goes on.
+                // A rollout that is in progress continues.
                 : under.map(asked::with).orElse(asked);
         DirectiveCodec.checkUnqualified(wanted);
         return new Change(

@@ -21,7 +21,7 @@ import network.mycelium.component.director.statement.InstanceCodec.Key;
 import network.mycelium.component.director.statement.Policy;
 
 /// Directed components, of which an instance can be halted as a whole component can: its settings are taken away, so
-/// that the component ends it. Safe from any thread.
+/// that the component ends it. Thread-safe.
 public final class DirectedInstances implements DirectedComponents {
     /// For so long a halt waits for an instance to end. Until it has, its fence stays here anyway.
     private static final Duration END = Duration.ofSeconds(2);

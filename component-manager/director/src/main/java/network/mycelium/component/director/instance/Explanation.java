@@ -87,7 +87,7 @@ public final class Explanation {
     private String why(String peer) {
         LiveMember one = living.get(peer);
         if (one == null) {
-            return "is not heard";
+            return "is unreachable";
         }
         if (!directive.instance().isEmpty() && placed.contains(peer)) {
             return instances.why(directive.key(), peer);
@@ -134,7 +134,7 @@ public final class Explanation {
         Resources least = selector.least();
         return has.areAtLeast(least)
                 ? ""
-                : "needs a machine of %d MiB and %d processors, and is one of %d and %d"
+                : "needs a host with %d MiB and %d CPUs, and has %d MiB and %d CPUs"
                         .formatted(least.memoryMiB(), least.processors(), has.memoryMiB(), has.processors());
     }
 

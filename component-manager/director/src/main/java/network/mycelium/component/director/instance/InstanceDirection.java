@@ -50,7 +50,7 @@ public final class InstanceDirection {
     private volatile Optional<List<Remaining>> undrained = Optional.empty();
     private volatile List<LiveMember> living = List.of();
 
-    /// @param state the folder of this node's state
+    /// @param state the directory of this node's state
     /// @param patience milliseconds of silence after which components run elsewhere; instances do by then
     public InstanceDirection(
             Path state,
@@ -140,7 +140,7 @@ public final class InstanceDirection {
                 .toList();
     }
 
-    /// What this node tells of its instances. A roll-out that brought one that does not work ends here.
+    /// What this node tells of its instances. A rollout that brought one that does not work ends here.
     ///
     /// @param running components here
     public List<Running> report(List<Running> running) {
@@ -170,7 +170,7 @@ public final class InstanceDirection {
                 : Optional.empty();
     }
 
-    /// How the roll-out of an instance goes that does not concern this node perhaps: who rejected it, or how many have
+    /// How the rollout of an instance goes that does not concern this node perhaps: who rejected it, or how many have
     /// changed; empty if all have. From any thread.
     public String course(Directive directive) {
         if (directive.rollout().isEmpty()) {

@@ -17,10 +17,10 @@ import network.mycelium.component.director.state.StateView;
 /// On which nodes all instances run: worked out from the directives and from what members say of themselves, and so
 /// alike on every node that heard the same.
 ///
-/// The more important ones choose first, by what they need and what the others left; those of the same priority keep
-/// what they have before any of them gets more. Whoever has an instance keeps it, unless a more important one needs
-/// the room or another member is clearly better; few of those moves are under way at a time. An instance with
-/// data is placed first in its class, and only where that data is.
+/// Instances with a higher priority choose first, by their needs and the remaining capacity. Those of equal priority
+/// keep what they have before any of them gets more. A member keeps an instance unless a more important one needs the
+/// capacity or another member is clearly better, and few such moves run at a time. An instance with data is placed
+/// first in its class, and only where that data is.
 public final class InstancePlacement {
     private static final int MAX_MOVES = 8;
     /// Of so many members one more moves at a time.
@@ -126,8 +126,8 @@ public final class InstancePlacement {
         return wish != null && wish.directive.equals(directive);
     }
 
-    /// Whether a member that has an instance it should not have can go on with it until others took it over: there is
-    /// room beside what should run there.
+    /// Whether a member has the spare capacity to keep running a misplaced instance until others have taken it
+    /// over.
     public boolean hasRoomBeside(String peer, Directive directive) {
         Site site = byPeer.get(peer);
         return site == null || site.placed.fits(directive.needs());

@@ -31,16 +31,17 @@ import network.mycelium.component.director.state.StateView;
 
 /// Which instances this node has, and by which settings. One thread at a time.
 public final class LocalInstances {
-    /// What runs well enough elsewhere waits so long before it begins here: whoever heard less than others may err.
+    /// The delay before an instance that is healthy elsewhere starts here, because this node's view may be
+    /// incomplete.
     private static final Duration STEADY = Duration.ofSeconds(3);
-    /// For how long a change may take on a node, beside its window, before it counts as over whoever remembers it.
+    /// How long a change may take on a node, in addition to its window, before all nodes count it as over.
     private static final Duration CHANGE = Duration.ofMinutes(5);
 
     /// What this node does for instances.
     ///
     /// @param terms what each that it has is set to, by its key
     /// @param begun the directives of those that it has because the network is heard, the more important first
-    /// @param courses why roll-outs do not go on here, by key
+    /// @param courses why rollouts do not proceed here, by key
     /// @param fenced those that run under a fence, with whether this node should have it
     public record Part(
             List<Terms> terms, List<Directive> begun, Map<String, String> courses, Map<String, Boolean> fenced) {
@@ -51,8 +52,8 @@ public final class LocalInstances {
     private final InstantSource clock;
     /// Since when a move to or from this node has been due, by key.
     private final Map<String, Long> due = new HashMap<>();
-    /// What runs here under a fence, by key; also while it is stopped to go on without one. This node has it meanwhile:
-    /// what it leaves here may be all that there is of its state.
+    /// The fenced instances on this node, by key, also while one is stopped to restart without a fence. This node
+    /// still counts as having it, because it may hold the only copy of its state.
     private final Map<String, Terms> underFence = new HashMap<>();
     /// By what the places were worked out last.
     private List<Object> seen = List.of();
@@ -215,7 +216,7 @@ public final class LocalInstances {
     }
 
     /// What it is set to here now: as directed, or as before while others go first or since too many failed. A
-    /// roll-out is watched wherever the instance is, for this node may have to take over from one that is through
+    /// rollout is watched wherever the instance is, for this node may have to take over from one that is through
     /// with it.
     private Map<String, String> rolledOut(
             Directive directive, Set<String> placed, boolean isMine, NetworkView view, Terms had, Part part) {
@@ -264,7 +265,7 @@ public final class LocalInstances {
                 view.nowMillis(), view.settled(), view.self(), living, view.members(), view.newest(), view.name());
     }
 
-    /// Whether the roll-out had all the time that it could take, and nobody speaks against it: those who went first
+    /// Whether the rollout had all the time that it could take, and nobody speaks against it: those who went first
     /// may all have left since.
     private boolean isLongOver(Directive directive, Rollout rollout, NetworkView view) {
         int waves = Waves.starts(rollout, Math.max(1, rollout.order().size())).size();

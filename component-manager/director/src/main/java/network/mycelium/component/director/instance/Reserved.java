@@ -64,7 +64,7 @@ final class Reserved {
                     .formatted(needs.memoryMiB(), Math.max(0, offer.memoryMiB() - memory), offer.memoryMiB());
         }
         if (processors + InstanceCodec.thousandths(needs.processors()) > offer.processors()) {
-            return "needs %s processors, and %s of %s are free"
+            return "needs %s CPUs, and %s of %s are free"
                     .formatted(
                             shown(InstanceCodec.thousandths(needs.processors())),
                             shown(Math.max(0, offer.processors() - processors)),

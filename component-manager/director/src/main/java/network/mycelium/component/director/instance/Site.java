@@ -57,7 +57,7 @@ final class Site {
         if (one == null || !one.state().equals(NodeState.UNFIT)) {
             return "";
         }
-        return one.problem().isEmpty() ? "it does not say why" : one.problem();
+        return one.problem().isEmpty() ? "no reason was reported" : one.problem();
     }
 
     long share(Directive directive) {

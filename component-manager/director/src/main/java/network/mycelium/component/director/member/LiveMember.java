@@ -16,7 +16,7 @@ import network.mycelium.node.command.Access;
 /// @param peer its peer id
 /// @param roles that it has
 /// @param maintained whether it is in maintenance now
-/// @param atMillis when it was last heard, by the clock that is handed to whoever decides
+/// @param atMillis the time of its last heartbeat, by the scheduler's clock
 public record LiveMember(
         String peer, Member member, NodeState state, Set<String> roles, boolean maintained, long atMillis) {
     public LiveMember(Member member, NodeState state, Set<String> roles, boolean maintained, long atMillis) {
@@ -50,7 +50,7 @@ public record LiveMember(
                 .anyMatch(r -> versions.includes(r.version()));
     }
 
-    /// What it says became of a roll-out on it.
+    /// What it says became of a rollout on it.
     public Optional<String> says(Directive directive, String state) {
         String number = Long.toString(directive.sequence());
         return running(directive.component())

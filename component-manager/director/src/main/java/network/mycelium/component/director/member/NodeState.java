@@ -25,7 +25,7 @@ import org.osgi.framework.Version;
 /// What a node tells all others of itself, with its presence. What a report says that makes no sense is left
 /// out when it is read, so that no member can say anything that others cannot work with.
 ///
-/// @param running what it runs, and what became of roll-outs there
+/// @param running what it runs, and what became of rollouts there
 /// @param maintenance until when it is in maintenance, if it is
 /// @param roles that it has taken
 /// @param untaken roles that it should have and has not, with why
@@ -144,12 +144,12 @@ public record NodeState(
                 Optional.of(components));
     }
 
-    /// Whether that is said of an instance that was placed on a node, not of a roll-out.
+    /// Whether that is said of an instance that was placed on a node, not of a rollout.
     public static boolean isPlaced(String state) {
         return PLACED.contains(state);
     }
 
-    /// As a report, of [Presence#MAX_REPORT] bytes at most: roll-outs come first, then what does not run,
+    /// As a report, of [Presence#MAX_REPORT] bytes at most: rollouts come first, then what does not run,
     /// then the rest; what finds no room is counted.
     public byte[] toBytes() {
         var out = new ProtoWriter();
@@ -236,7 +236,7 @@ public record NodeState(
         try {
             return parsed.parse(new ProtoReader(report));
         } catch (IllegalArgumentException e) {
-            return unknown("it is no report: " + e.getMessage());
+            return unknown("invalid report: " + e.getMessage());
         }
     }
 
@@ -316,7 +316,7 @@ public record NodeState(
 
         private void role(String name, Set<String> to) {
             if (!RoleCodec.isName(name) || to.size() >= MAX_ROLES) {
-                leaveOut("\"%s\" is no role, or one too many".formatted(Texts.shown(name, 60)));
+                leaveOut("invalid role \"%s\", or too many roles".formatted(Texts.shown(name, 60)));
             } else {
                 to.add(name);
             }
@@ -327,7 +327,7 @@ public record NodeState(
             if (RoleCodec.isName(texts[0]) && untaken.size() < MAX_ROLES) {
                 untaken.put(texts[0], Texts.reason(texts[1], MAX_REASON));
             } else {
-                leaveOut("\"%s\" is no role, or one too many".formatted(Texts.shown(texts[0], 60)));
+                leaveOut("invalid role \"%s\", or too many roles".formatted(Texts.shown(texts[0], 60)));
             }
         }
 
@@ -348,7 +348,7 @@ public record NodeState(
             if (!isInstance) {
                 Versions.checkName(texts[0]);
             } else if (InstanceCodec.Key.parse(texts[0]).instance().isEmpty()) {
-                throw new IllegalArgumentException("\"%s\" is no instance".formatted(texts[0]));
+                throw new IllegalArgumentException("invalid instance \"%s\"".formatted(texts[0]));
             }
             checkVersion(texts[1], isInstance && PLACED.contains(texts[2]) ? ACTIVE : texts[2]);
             running.add(new Running(texts[0], texts[1], texts[2], Texts.reason(texts[3], MAX_REASON)));
@@ -365,7 +365,7 @@ public record NodeState(
                     throw new IllegalArgumentException("a directive of number " + version);
                 }
             } else if (!state.equals(MISSING) || !version.isEmpty()) {
-                throw new IllegalArgumentException("\"%s\" is no state".formatted(Texts.shown(state, 60)));
+                throw new IllegalArgumentException("invalid state \"%s\"".formatted(Texts.shown(state, 60)));
             }
         }
 

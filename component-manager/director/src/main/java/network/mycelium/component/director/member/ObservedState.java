@@ -21,7 +21,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.PeerId;
 
-/// Sees who is there and what they say. Safe from any thread.
+/// Sees who is there and what they say. Thread-safe.
 public final class ObservedState {
     private final PeerId self;
     private final NetworkIdentity identity;

@@ -34,7 +34,7 @@ import network.mycelium.node.command.Access;
 import network.mycelium.repository.RepositoryIndex;
 
 /// Gives directives in this node's name, and takes them back: what makes no sense, or does nothing now, is refused
-/// before it is signed. Safe from any thread.
+/// before it is signed. Thread-safe.
 public final class DirectivePublisher {
     private static final Logger LOG = System.getLogger(DirectivePublisher.class.getName());
     /// How often it is looked again.
@@ -101,8 +101,8 @@ public final class DirectivePublisher {
         return DirectiveCodec.directive(signed).orElseThrow();
     }
 
-    /// What holds about a key, if it is what the caller read. What was taken back, or makes no sense, is nothing to
-    /// him.
+    /// The directive in effect for a key, if it is the one that the caller read. A withdrawn or invalid one
+    /// counts as none.
     private Optional<Statement> asRead(String key, Optional<Directive> read) throws RefusedException {
         Optional<Statement> holds = statements.find(DirectiveCodec.KIND, key);
         Optional<Directive> now = desired.directives().given().stream()
@@ -116,8 +116,8 @@ public final class DirectivePublisher {
         return holds;
     }
 
-    /// Whether another operator's node said something under the same number in the same moment, which all nodes take in
-    /// its place. That is known when his word has come, so it is waited for where there are others.
+    /// Whether another operator concurrently signed the same revision, and all nodes prefer that one. This is
+    /// known only when that statement has arrived, so the call waits if there are other operators.
     private boolean isOutranked(Statement signed) {
         long operators = observed.heard().stream()
                 .filter(one -> one.member().access() == Access.FULL)
@@ -182,11 +182,11 @@ public final class DirectivePublisher {
         } catch (ComponentException e) {
             boolean named = directive.settings().keySet().stream().allMatch(key -> key.contains("/"));
             if (named) {
-                LOG.log(Level.WARNING, "settings are directed unseen: {0}", e.getMessage());
+                LOG.log(Level.WARNING, "settings are directed unchecked: {0}", e.getMessage());
                 return directive;
             }
             throw new RefusedException(
-                    "Which settings %s has cannot be seen here: %s\nSay PID/KEY=VALUE to set it unseen."
+                    "The settings of %s cannot be checked here: %s\nWrite PID/KEY=VALUE to set one unchecked."
                             .formatted(directive.spec(), e.getMessage()),
                     e);
         }
@@ -273,7 +273,7 @@ public final class DirectivePublisher {
             return directive.at(directive.versions());
         }
         if (order.isEmpty()) {
-            throw new RefusedException("A roll-out begins with nodes that are there, and it selects none.", null);
+            throw new RefusedException("A rollout requires a reachable node, and the directive selects none.", null);
         }
         return directive.with(rollout.of(order));
     }

@@ -56,7 +56,7 @@ public final class Preflight {
             return;
         }
         Selector selector = directive.selector();
-        String what = "It selects no member that is there";
+        String what = "It selects no member that is reachable";
         if (!selector.roles().isEmpty() && none(living, one -> has(one, selector))) {
             all.add("%s: none has the role %s; there are: %s."
                     .formatted(
@@ -77,7 +77,7 @@ public final class Preflight {
                             some(living.stream()
                                     .flatMap(one -> labels(one.member().labels())))));
         } else if (none(living, one -> one.state().resources().areAtLeast(selector.least()))) {
-            all.add("%s: none has %d MiB of memory and %d processors; there are: %s."
+            all.add("%s: none has %d MiB of memory and %d CPUs; there are: %s."
                     .formatted(
                             what,
                             selector.least().memoryMiB(),
@@ -88,7 +88,7 @@ public final class Preflight {
                                                     one.state().resources().memoryMiB(),
                                                     one.state().resources().processors())))));
         } else {
-            all.add(what + ": some have each of what it asks for, but nobody all of it and standard access.");
+            all.add(what + ": no member with standard access meets all its requirements.");
         }
     }
 

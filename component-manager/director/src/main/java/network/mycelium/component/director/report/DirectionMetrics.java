@@ -34,17 +34,17 @@ public final class DirectionMetrics implements MetricSource {
                 new Metric(
                         "mycelium_network_members",
                         Type.GAUGE,
-                        "Members of the network, by whether they are heard.",
+                        "Members of the network, by whether they are reachable.",
                         List.of(
                                 new Sample("", Map.of("alive", "true"), alive),
                                 new Sample("", Map.of("alive", "false"), nodes.size() - alive))),
                 one(
                         "mycelium_directives",
-                        "Directives that hold.",
+                        "Directives in effect.",
                         director.directives().size()),
                 one(
                         "mycelium_directives_ignored",
-                        "What was said and is not followed.",
+                        "Statements and reports that are ignored.",
                         director.ignored().size()),
                 one("mycelium_directed_problems", "Components that do not run on a member as directed.", problems));
     }

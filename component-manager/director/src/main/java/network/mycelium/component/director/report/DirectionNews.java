@@ -12,8 +12,8 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Director.Ignored;
 import network.mycelium.node.event.NodeEvent;
 
-/// What changed of the directives and their roll-outs since the last look, as events of the kinds `directive` and
-/// `roll-out`. One thread at a time.
+/// What changed of the directives and their rollouts since the last look, as events of the kinds `directive` and
+/// `rollout`. One thread at a time.
 public final class DirectionNews {
     private static final Logger LOG = System.getLogger(DirectionNews.class.getName());
 
@@ -32,7 +32,7 @@ public final class DirectionNews {
         ignored = now;
     }
 
-    /// @param nowCourses how roll-outs go, by component
+    /// @param nowCourses how rollouts go, by component
     public List<NodeEvent> look(List<Directive> given, Map<String, String> nowCourses) {
         Map<String, Directive> before = directives;
         Map<String, Directive> now = new HashMap<>();

@@ -20,7 +20,7 @@ import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.Versions;
 
-/// What one node has seen of one roll-out: how each of the nodes stands that change in it. Of each node only
+/// What one node has seen of one rollout: how each of the nodes stands that change in it. Of each node only
 /// what that node says of itself counts. Who should not run the component is not waited for; that it tried the
 /// version and rejected it counts all the same. One thread at a time.
 public final class RolloutProgress {
@@ -65,8 +65,7 @@ public final class RolloutProgress {
         this.moving = moving;
     }
 
-    /// Begins anew for other versions; a directive that only says the same again takes nothing from anybody's
-    /// window.
+    /// Starts over for other versions. A directive that repeats the same versions resets no node's window.
     void follow(Directive next, Rollout nextRollout) {
         boolean other = directive == null || !directive.versions().equals(next.versions());
         if (other || directive.sequence() != next.sequence()) {
@@ -225,7 +224,7 @@ public final class RolloutProgress {
                                 <= rollout.failures();
     }
 
-    /// Who was never heard is not waited for where most of all run the new version: the roll-out is long over.
+    /// Who was never heard is not waited for where most of all run the new version: the rollout is long over.
     private boolean holdsUp(Standing standing) {
         return switch (standing) {
             case WELL, EXCUSED -> false;
@@ -288,7 +287,7 @@ public final class RolloutProgress {
             switch (standings.get(i)) {
                 case FAILED -> all.add(reason(view, peer));
                 case VANISHED ->
-                    all.add("%s fell silent while it was its turn"
+                    all.add("%s became unreachable during its wave"
                             .formatted(view.name().apply(peer)));
                 default -> {}
             }
@@ -314,12 +313,12 @@ public final class RolloutProgress {
                 .filter(i -> holdsUp(standings.get(i)))
                 .mapToObj(i -> view.name().apply(order.get(i).orElse(""))
                         + switch (standings.get(i)) {
-                            case UNSEEN, VANISHED -> ", which is not heard";
+                            case UNSEEN, VANISHED -> ", which is unreachable";
                             case FAILED -> ", which rejected it";
                             default -> "";
                         })
                 .toList();
-        return "waits for " + (all.isEmpty() ? "those who go first, none of whom is heard" : some(all));
+        return "waits for " + (all.isEmpty() ? "the first wave, which is unreachable" : some(all));
     }
 
     private static String some(List<String> all) {

@@ -8,11 +8,11 @@ import network.mycelium.component.director.statement.Versions;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
-/// What a node must remember of a roll-out when it starts again.
+/// What a node must remember of a rollout when it starts again.
 ///
 /// @param sequence number of the directive
 /// @param rejected why the node went back, or empty
-/// @param halted why the roll-out is over for it, or empty
+/// @param halted why the rollout is over for it, or empty
 /// @param starts how often the node has started with the new version on trial; 0: none is
 /// @param boot the start of the node that was the last of those
 /// @param ended whether it ended in good order since
@@ -66,14 +66,14 @@ public record RolloutState(
     /// After the node has started again. Whatever ended it while it tried the version may have been the
     /// version.
     ///
-    /// @param now which start of the node this is; the same as before if only what decides was made anew
+    /// @param now identifies this start of the node; unchanged if only the director was restarted
     public RolloutState resumed(long now) {
         if (starts == 0 || boot == now) {
             return this;
         }
         return ended && starts < MAX_STARTS
                 ? begins(now)
-                : rejects("the node ended within the window after it took %s".formatted(versions));
+                : rejects("the node stopped within the window after it changed to %s".formatted(versions));
     }
 
     public static byte[] toBytes(Iterable<RolloutState> all) {
@@ -107,7 +107,7 @@ public record RolloutState(
             }
         }
         if (format != FORMAT || all.size() > MAX_TRIALS) {
-            throw new IllegalArgumentException("it has the format %d, and is to have %d".formatted(format, FORMAT));
+            throw new IllegalArgumentException("it has format %d; expected format %d".formatted(format, FORMAT));
         }
         return all;
     }

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import network.mycelium.files.AtomicFiles;
 
-/// Trials on the disk, so that a roll-out that this node stopped stays stopped when it starts again.
+/// Trials on the disk, so that a rollout that this node stopped stays stopped when it starts again.
 ///
 /// @param file which
 public record RolloutStateFile(Path file) implements Rollouts.Keeper {

@@ -22,14 +22,13 @@ import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
 
-/// Whose turn it is when versions change in waves. Each node works it out from what the nodes say of
-/// themselves: a wave goes when those before it have run the new version well for the window; when too many
-/// failed, all go back, and stay there until there is a newer directive. When too many fell silent in their
-/// window all go back too, until those are heard again: after a partition it goes on. Time is handed in; one
-/// thread at a time, but for [#waves].
+/// Decides which nodes change next in a rollout. Each node computes this from the members' reports. A wave starts when
+/// the earlier ones have been healthy for the window. If too many nodes fail, all roll back until there is a newer
+/// directive. If too many become unreachable in their window, all roll back until those return, so the rollout resumes
+/// after a partition. The caller supplies the time. Not thread-safe, except for [#waves].
 public final class Rollouts {
     private static final Logger LOG = System.getLogger(Rollouts.class.getName());
-    private static final String UNSETTLED = "this node has not heard the network since it started";
+    private static final String UNSETTLED = "this node has not reached a member since it started";
 
     /// Where a node keeps what it must remember; on the disk when it returns.
     public interface Keeper {
@@ -165,7 +164,7 @@ public final class Rollouts {
         return progress;
     }
 
-    /// In which waves it goes on, by peer ids: as it was signed where this node has not looked. From any thread.
+    /// The peer ids of each wave; as signed, if this node has not evaluated the rollout. Thread-safe.
     public List<List<String>> waves(Directive directive) {
         return directive
                 .rollout()
@@ -173,7 +172,7 @@ public final class Rollouts {
                 .orElse(List.of());
     }
 
-    /// Sees how a roll-out goes that does not concern this node now, and may later.
+    /// Sees how a rollout goes that does not concern this node now, and may later.
     public void watch(Directive directive, Set<String> placed, NetworkView view) {
         directive.rollout().ifPresent(rollout -> look(directive, rollout, placed, view));
     }
@@ -221,7 +220,7 @@ public final class Rollouts {
                 keeper.keep(states.values());
             } catch (IOException e) {
                 restore(begun.component(), before);
-                return new Decision(back, "this node cannot keep on disk that it tries the version: " + e.getMessage());
+                return new Decision(back, "this node cannot store that it tries the version: " + e.getMessage());
             }
         }
         return new Decision(directive, "");
@@ -251,7 +250,7 @@ public final class Rollouts {
         try {
             keeper.keep(states.values());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "what became of roll-outs here is not kept on disk: " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "the state of rollouts was not stored: " + e.getMessage(), e);
         }
     }
 

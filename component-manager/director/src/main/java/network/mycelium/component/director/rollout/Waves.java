@@ -9,7 +9,7 @@ import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.director.statement.DirectiveCodec;
 import network.mycelium.identity.Rendezvous;
 
-/// The order in which the nodes of a roll-out change, and how it falls into waves.
+/// The order in which the nodes of a rollout change, and how it falls into waves.
 public final class Waves {
     private Waves() {}
 

@@ -241,7 +241,7 @@ public final class Ownership {
 
     private Directive directed(String key) throws StateUnavailableException {
         if (network == null || !network.settled()) {
-            throw new StateUnavailableException("this node has not yet heard from the network where the data is");
+            throw new StateUnavailableException("this node has not yet synced the location of the data");
         }
         Directive directive = directives.get(key);
         if (directive == null) {

@@ -45,7 +45,7 @@ public record AppliedPart(String kind, String name, long number, long said) {
                 parts.add(part(in.message()));
             }
             if (parts.size() > MAX) {
-                throw new IllegalArgumentException("At most %d parts come by one file".formatted(MAX));
+                throw new IllegalArgumentException("A file has at most %d parts".formatted(MAX));
             }
         }
         return List.copyOf(parts);

@@ -13,7 +13,7 @@ public final class DirectedSettings {
     public static final int MAX_SETTINGS = 64;
     /// Of a value, in characters.
     static final int MAX_VALUE = 1024;
-    /// Of all keys and values together, in UTF-8. With the longest roll-out it still fits a statement.
+    /// Of all keys and values together, in UTF-8. With the longest rollout it still fits a statement.
     static final int MAX_BYTES = 16 << 10;
 
     private static final Pattern QUALIFIED =
@@ -28,12 +28,12 @@ public final class DirectedSettings {
         for (String key : settings.keySet()) {
             if (!QUALIFIED.matcher(key).matches()) {
                 throw new IllegalArgumentException(
-                        "\"%s\" is no setting: that is PID/KEY, as network.mycelium.libp2p/listen"
+                        "Invalid setting \"%s\": expected PID/KEY, as network.mycelium.libp2p/listen"
                                 .formatted(Texts.shown(key, 60)));
             }
             String name = key.substring(key.indexOf('/') + 1);
             if (name.startsWith("service.") || name.startsWith("component.")) {
-                throw new IllegalArgumentException(name + " is no setting: such keys are OSGi's own");
+                throw new IllegalArgumentException(name + " cannot be set: OSGi reserves this key");
             }
         }
     }

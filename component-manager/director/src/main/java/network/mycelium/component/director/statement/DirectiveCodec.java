@@ -20,8 +20,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
-/// Directives as bodies of statements. What is read is what may be worked with: whoever gets a [Directive]
-/// from here need not check it again.
+/// Encodes directives as statement bodies. Reading validates, so the caller need not check a [Directive] again.
 public final class DirectiveCodec {
     public static final String KIND = "directive";
     /// A thousand peer ids fit a statement.
@@ -127,31 +126,31 @@ public final class DirectiveCodec {
                 && rollout.failures() >= 0;
         if (!fits) {
             throw new IllegalArgumentException(
-                    "A roll-out has 0 or more canaries and failures, waves of 1 to 100 %, and a window of 0 to "
+                    "A rollout has 0 or more canaries and failures, waves of 1 to 100 %, and a window of 0 to "
                             + MAX_WINDOW + " seconds");
         }
         if (directive.instance().isEmpty()) {
             if (directive.versions().isEmpty()
                     || rollout.from().isEmpty()
                     || !rollout.before().isEmpty()) {
-                throw new IllegalArgumentException("A roll-out goes from some versions to others: say which");
+                throw new IllegalArgumentException("A rollout requires both the old and the new versions");
             }
             Versions.parse(rollout.from());
         } else if (!rollout.from().isEmpty() || rollout.before().equals(directive.settings())) {
-            throw new IllegalArgumentException("A roll-out of an instance goes from some settings to others");
+            throw new IllegalArgumentException("A rollout of an instance requires both the old and the new settings");
         }
         if (directive.count() == Directive.ON_DEMAND) {
             throw new IllegalArgumentException(
-                    "What runs on demand is not rolled out: nobody knows on how many nodes it will run");
+                    "A component on demand cannot be rolled out, because its nodes are unknown");
         }
         if (rollout.order().size() > mostNamed(directive)
                 || new HashSet<>(rollout.order()).size() < rollout.order().size()) {
             throw new IllegalArgumentException(
-                    "A roll-out names at most %d nodes, each once".formatted(mostNamed(directive)));
+                    "A rollout names at most %d nodes, each once".formatted(mostNamed(directive)));
         }
     }
 
-    /// How many nodes a directive's roll-out names at most: it must fit a statement, with all its settings.
+    /// How many nodes a directive's rollout names at most: it must fit a statement, with all its settings.
     public static int mostNamed(Directive directive) {
         return directive.instance().isEmpty() ? MAX_ORDER : MAX_INSTANCE_ORDER;
     }
@@ -192,7 +191,7 @@ public final class DirectiveCodec {
 
     private static void check(Selector selector) {
         if (selector.least().memoryMiB() < 0 || selector.least().processors() < 0) {
-            throw new IllegalArgumentException("A selector asks for memory and processors of 0 or more");
+            throw new IllegalArgumentException("The memory and CPUs of a selector must be 0 or more");
         }
         if (selector.roles().size() > MAX_SELECTED || selector.labels().size() > MAX_SELECTED) {
             throw new IllegalArgumentException("A selector with more than %d roles or labels".formatted(MAX_SELECTED));
@@ -200,8 +199,9 @@ public final class DirectiveCodec {
         selector.roles().forEach(role -> RoleCodec.checkName("role", role));
         selector.labels().forEach((key, value) -> {
             if (key.isEmpty() || key.contains("=") || key.length() + value.length() > MAX_SELECTED_LENGTH) {
-                throw new IllegalArgumentException("\"%s=%s\" is no label: that is KEY=VALUE, of %d characters at most"
-                        .formatted(Texts.shown(key, 60), Texts.shown(value, 60), MAX_SELECTED_LENGTH));
+                throw new IllegalArgumentException(
+                        "Invalid label \"%s=%s\": expected KEY=VALUE, of %d characters at most"
+                                .formatted(Texts.shown(key, 60), Texts.shown(value, 60), MAX_SELECTED_LENGTH));
             }
         });
     }
@@ -210,7 +210,7 @@ public final class DirectiveCodec {
         String[] parts = label.split("=", 2);
         if (parts.length < 2 || into.put(parts[0], parts[1]) != null) {
             throw new IllegalArgumentException(
-                    "\"%s\" is no label: that is KEY=VALUE, each key once".formatted(Texts.shown(label, 60)));
+                    "Invalid label \"%s\": expected KEY=VALUE, each key once".formatted(Texts.shown(label, 60)));
         }
     }
 

@@ -51,7 +51,7 @@ public final class InstanceCodec {
     private static void checkName(String instance) {
         if (!Directive.isInstance(instance)) {
             throw new IllegalArgumentException(
-                    "\"%s\" is no name of an instance: that has small letters, digits, '.' and '-' only, begins and ends with a letter or digit, and has 63 at most"
+                    "Invalid instance name \"%s\": expected at most 63 lowercase letters, digits, '.' and '-', with a letter or digit first and last"
                             .formatted(Texts.shown(instance, 60)));
         }
     }
@@ -91,7 +91,7 @@ public final class InstanceCodec {
                 && needs.processors() >= 0
                 && needs.processors() <= MAX_PROCESSORS;
         if (!fits) {
-            throw new IllegalArgumentException("An instance needs memory and processors of 0 or more");
+            throw new IllegalArgumentException("The memory and CPUs of an instance must be 0 or more");
         }
         boolean known = needs.devices().size() <= MAX_DEVICES
                 && needs.devices().entrySet().stream()
@@ -119,7 +119,7 @@ public final class InstanceCodec {
         }
         int equals = one.members().indexOf('=');
         if (equals == 0 || one.members().length() > 2 * MAX_TEXT) {
-            throw new IllegalArgumentException("What is preferred is a peer id or a label, as KEY=VALUE");
+            throw new IllegalArgumentException("A preference names a peer id or a label, as KEY=VALUE");
         }
         if (equals < 0) {
             PeerId.parse(one.members());

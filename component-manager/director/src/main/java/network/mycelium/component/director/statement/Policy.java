@@ -26,7 +26,7 @@ public record Policy(
     public Policy {
         Versions.checkName(component);
         if (made < 1) {
-            throw new IllegalArgumentException("A policy is made at some time");
+            throw new IllegalArgumentException("A policy requires a creation time");
         }
         for (Map<String, String> each : List.of(settings, rollback)) {
             DirectedSettings.check(each);

@@ -39,7 +39,7 @@ public final class RoleCodec {
     static String checkName(String what, String name) {
         if (!isName(name)) {
             throw new IllegalArgumentException(
-                    "\"%s\" is no name of a %s: that has letters, digits, '.', '_' and '-' only, and 64 at most"
+                    "Invalid name \"%s\" of a %s: expected at most 64 letters, digits, '.', '_' and '-'"
                             .formatted(Texts.shown(name, 60), what));
         }
         return name;
@@ -68,7 +68,7 @@ public final class RoleCodec {
                 || rule.memoryMiB() < 0
                 || rule.processors() < 0) {
             throw new IllegalArgumentException(
-                    "A rule asks for an uptime of 0 to %d days, and for memory and processors of 0 or more"
+                    "The uptime of a rule must be 0 to %d days, and its memory and CPUs 0 or more"
                             .formatted(MAX_UPTIME.toDays()));
         }
     }
@@ -123,7 +123,7 @@ public final class RoleCodec {
             }
         }
         if (numbers[3] != (int) numbers[3]) {
-            throw new IllegalArgumentException("There is no machine with %d processors".formatted(numbers[3]));
+            throw new IllegalArgumentException("Invalid number of CPUs: %d".formatted(numbers[3]));
         }
         return new Rule(
                 Duration.ofSeconds(numbers[1]), numbers[2], (int) numbers[3], constant(Access.class, numbers[4]));

@@ -46,7 +46,7 @@ public final class Signing {
     /// Somebody said something else about that since it was read.
     public static RefusedException outdated(String what) {
         var why = new IdentityException(
-                IdentityException.Kind.CHANGED, "%s was changed meanwhile: look at it again.".formatted(what));
+                IdentityException.Kind.CHANGED, "%s was changed meanwhile; check it and retry.".formatted(what));
         return new RefusedException(why.getMessage(), why);
     }
 }

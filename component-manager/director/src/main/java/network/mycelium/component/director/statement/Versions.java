@@ -51,7 +51,7 @@ public record Versions(String text, VersionRange range) {
     public static String checkName(String component) {
         if (!NAME.matcher(component).matches()) {
             throw new IllegalArgumentException(
-                    "\"%s\" is no name of a component: that has letters, digits, '.', '_' and '-' only, and 128 at most"
+                    "Invalid component name \"%s\": expected at most 128 letters, digits, '.', '_' and '-'"
                             .formatted(Texts.shown(component, 60)));
         }
         return component;

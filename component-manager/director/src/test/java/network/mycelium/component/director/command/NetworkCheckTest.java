@@ -51,7 +51,7 @@ class NetworkCheckTest {
         well(network(List.of(node(ME.toString(), true), node("you", true))));
         assertThat(one(network(List.of(node(ME.toString(), false), node("you", false))))
                         .problem())
-                .isEqualTo("0 of 2 members are heard; silent: " + ME + ", you");
+                .isEqualTo("0 of 2 members are alive; unreachable: " + ME + ", you");
         NodeReport away =
                 new NodeReport("you", "you", false, Optional.of(Instant.EPOCH), Set.of(), Map.of(), List.of(), 0);
         well(network(List.of(node(ME.toString(), true), away)));

@@ -35,8 +35,8 @@ class PhaseLineTest {
     @Test
     void it_names_the_phase_and_what_the_node_waits_for() {
         assertThat(line.value().toString()).startsWith("bootstrap: in no network");
-        assertThat(in(Stage.DISCOVERY)).isEqualTo("discovery: hears none of 2 other members yet");
-        assertThat(in(Stage.REGISTRATION)).startsWith("registration: hears 1 of 2 other members");
+        assertThat(in(Stage.DISCOVERY)).isEqualTo("discovery: none of 2 other members is reachable yet");
+        assertThat(in(Stage.REGISTRATION)).startsWith("registration: 1 of 2 other members are reachable");
         assertThat(in(Stage.SETTLED)).startsWith("monitoring: this node decides by itself");
     }
 

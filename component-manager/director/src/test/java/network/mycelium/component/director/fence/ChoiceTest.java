@@ -41,7 +41,7 @@ class ChoiceTest {
         Choice none = among(Standing.AMONG_OTHERS, PRIMARY, quorum);
         assertThat(none.authority()).isEmpty();
         assertThat(none.problem()).contains("it has no primary spore");
-        assertThat(among(Standing.AMONG_OTHERS, QUORUM, primary).problem()).contains("leaves that to the quorum");
+        assertThat(among(Standing.AMONG_OTHERS, QUORUM, primary).problem()).contains("names the validators");
     }
 
     private static Charter charter(List<Integer> operators, Rule... rules) {

@@ -89,11 +89,11 @@ class FencedComponentsTest {
 
     @Test
     void where_nobody_gives_fences_every_node_says_so_and_what_to_do() {
-        fencing.problem = "nobody in this network gives fences";
+        fencing.problem = "this network has no fencing authority";
         fenced.follow(Map.of("weather", false), Set.of());
         assertThat(fenced.problem("weather"))
                 .isEqualTo(
-                        "it must run once, and nobody in this network gives fences; --unfenced runs it without a fence");
+                        "it must run once, and this network has no fencing authority; --unfenced runs it without a fence");
         fenced.follow(Map.of("weather", true), Set.of());
         await().untilAsserted(() -> assertThat(directed.halted.get("weather")).isEqualTo(fenced.problem("weather")));
     }
@@ -229,10 +229,10 @@ class FencedComponentsTest {
         assertThat(askedAt).containsExactly(0, 1, 3, 7, 12, 17);
 
         one.follow(false);
-        fencing.problem = "nobody in this network gives fences";
+        fencing.problem = "this network has no fencing authority";
         one.follow(true);
         questions.remove().run();
-        assertThat(directed.halted.get("weather")).contains("nobody in this network");
+        assertThat(directed.halted.get("weather")).contains("no fencing authority");
         fencing.problem = "";
         fencing.heldElsewhere = false;
         one.follow(true);

@@ -109,7 +109,7 @@ class HeldFencesTest {
         assertThat(fence.isHeld()).isTrue();
         assertThat(fences.held("x")).contains(fence);
         assertThat(primary.renewals).isBetween(20, 60);
-        assertRefused(Kind.HELD, "This node has the fence x");
+        assertRefused(Kind.HELD, "This node already holds or requests the fence x");
 
         fence.close();
         fence.close();
@@ -179,7 +179,7 @@ class HeldFencesTest {
     @Test
     void an_answer_that_comes_too_late_gives_no_fence_and_is_given_back() throws Exception {
         primary.meanwhile = () -> pass(6);
-        assertRefused(Kind.UNAVAILABLE, "came when it was over");
+        assertRefused(Kind.UNAVAILABLE, "had expired when it arrived");
         assertThat(primary.granted).isEmpty();
         primary.meanwhile = () -> {};
         assertThat(fences.acquire("x").isHeld()).isTrue();
@@ -263,7 +263,7 @@ class HeldFencesTest {
         Thread.currentThread().interrupt();
         assertRefused(Kind.UNAVAILABLE, "Interrupted");
         assertThat(Thread.interrupted()).isTrue();
-        assertRefused(Kind.HELD, "or asks for it");
+        assertRefused(Kind.HELD, "or requests");
         holdsBack = false;
         runBegun();
         assertThat(primary.granted).isEmpty();
@@ -279,7 +279,7 @@ class HeldFencesTest {
                 .as("what runs for it may still have to stop")
                 .containsKey("x");
         primary.granted.clear();
-        assertRefused(Kind.UNAVAILABLE, "gives no fences any more");
+        assertRefused(Kind.UNAVAILABLE, "grants no more fences");
         assertThat(primary.granted).isEmpty();
     }
 
@@ -321,7 +321,7 @@ class HeldFencesTest {
     @Test
     void a_name_is_one_that_every_authority_can_work_with() {
         for (String bad : new String[] {"", "a b", "ü", "x".repeat(201)}) {
-            assertThatThrownBy(() -> fences.acquire(bad)).hasMessageContaining("is no name of a fence");
+            assertThatThrownBy(() -> fences.acquire(bad)).hasMessageContaining("Invalid fence name");
         }
     }
 }

@@ -52,7 +52,7 @@ class SelfAuthorityTest {
         SelfAuthority self = start();
         assertThatThrownBy(() -> self.acquire("b"))
                 .isInstanceOf(FencingException.class)
-                .hasMessage("There is a fence again in 15 s: this node died while it held fences.");
+                .hasMessage("A fence is available again in 15 s: this node died while it held fences.");
         pass(15);
         assertThat(self.acquire("a").token()).isGreaterThan(before.token());
     }

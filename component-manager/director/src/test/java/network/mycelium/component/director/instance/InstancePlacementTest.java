@@ -115,7 +115,7 @@ class InstancePlacementTest {
                         org.assertj.core.groups.Tuple.tuple(false, "needs 1 gpu, and 0 of 0 are free"),
                         org.assertj.core.groups.Tuple.tuple(false, "its version takes no instances"),
                         org.assertj.core.groups.Tuple.tuple(false, "has read_only access, and standard is needed"),
-                        org.assertj.core.groups.Tuple.tuple(false, "is not heard"));
+                        org.assertj.core.groups.Tuple.tuple(false, "is unreachable"));
     }
 
     /// Whatever the order in which a node learned of them.

@@ -83,6 +83,6 @@ class PreflightTest {
         assertThat(to(new Selector(List.of(), Map.of(), new Resources(99_999, 1))))
                 .contains("none has 99999 MiB")
                 .endsWith("there are: 1024 MiB with 2.");
-        assertThat(to(new Selector(List.of("hypha"), Map.of("zone", "a")))).contains("nobody all of it");
+        assertThat(to(new Selector(List.of("hypha"), Map.of("zone", "a")))).contains("meets all its requirements");
     }
 }

@@ -221,12 +221,12 @@ class RolloutsTest {
             nodes.stream().filter(n -> n.version.equals(NEW)).forEach(Node::kill);
             assertThat(nodes.stream().filter(n -> n.dead)).hasSizeLessThanOrEqualTo(2);
         }
-        assertThat(nodes.get(5).course).startsWith("stopped: ").contains("fell silent while it was its turn");
+        assertThat(nodes.get(5).course).startsWith("stopped: ").contains("became unreachable during its wave");
         nodes.forEach(n -> n.version = OLD);
         nodes.subList(0, 2).forEach(Node::restart);
         assertThat(nodes.get(0).rollouts.report()).singleElement().satisfies(r -> {
             assertThat(r.state()).isEqualTo(NodeState.REJECTED);
-            assertThat(r.problem()).contains("ended within the window after it took 2.0.0");
+            assertThat(r.problem()).contains("stopped within the window after it changed to 2.0.0");
         });
         seconds(60, directive(0, false));
         assertThat(changed()).isEmpty();
@@ -272,7 +272,7 @@ class RolloutsTest {
         nodes.subList(0, 2).forEach(Node::kill);
         seconds(100, directive(0, false));
         assertThat(changed()).isEmpty();
-        assertThat(nodes.get(4).course).startsWith("waits for ").contains("which is not heard");
+        assertThat(nodes.get(4).course).startsWith("waits for ").contains("which is unreachable");
         nodes.subList(0, 2).forEach(Node::restart);
         seconds(40, directive(0, false));
         assertThat(changed()).hasSize(10);

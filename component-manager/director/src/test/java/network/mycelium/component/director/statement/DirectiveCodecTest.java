@@ -54,9 +54,9 @@ class DirectiveCodecTest {
         assertThatThrownBy(() -> DirectiveCodec.body(of("../x", "", 1, null))).hasMessageContaining("../x");
         assertThatThrownBy(() -> DirectiveCodec.body(of("x", "", -3, null))).hasMessageContaining("0 to");
         assertThatThrownBy(() -> DirectiveCodec.body(of("x", "1.0.0", Directive.ON_DEMAND, from("0.1.0"))))
-                .hasMessageContaining("not rolled out");
+                .hasMessageContaining("rolled out");
         assertThatThrownBy(() -> DirectiveCodec.body(of("x", "", 1, from("0.1.0"))))
-                .hasMessageContaining("from some versions to others");
+                .hasMessageContaining("both the old and the new versions");
         Directive good = of("x", "", 1, null);
         for (Selector bad : List.of(
                 new Selector(List.of("no role"), Map.of()),

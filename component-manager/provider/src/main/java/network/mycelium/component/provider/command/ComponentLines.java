@@ -25,7 +25,7 @@ public final class ComponentLines {
     private Object count(boolean active) {
         ComponentManager there = manager;
         return there == null
-                ? "their manager does not run: `node log` tells why"
+                ? "the component manager does not run; see `node log`"
                 : there.components().stream()
                         .filter(c -> !active || c.state() == ComponentStatus.State.ACTIVE)
                         .count();

@@ -43,7 +43,8 @@ public final class IndexedCommands implements LoadableCommands {
             ManagerConfig config, @Reference RepositoryIndex index, @Reference ComponentManager manager) {
         this.index = index;
         this.manager = manager;
-        this.patience = Duration.ofMillis(config.command_patience_millis());
+        this.patience = Duration.ofMillis(
+                config.command_wait_millis() < 0 ? config.command_patience_millis() : config.command_wait_millis());
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class Events implements AutoCloseable {
         try {
             thread.execute(() -> tell(event));
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.WARNING, "listeners are too slow, they are not told of {0}", event);
+            LOG.log(Level.WARNING, "listeners are too slow, and miss the event {0}", event);
         }
     }
 

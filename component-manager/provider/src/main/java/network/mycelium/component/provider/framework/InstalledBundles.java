@@ -348,7 +348,7 @@ public final class InstalledBundles {
         pending.removeIf(b -> b.getState() != Bundle.UNINSTALLED);
         List<Bundle> free = refreshable(pending, wiring());
         if (!free.isEmpty() && !awaitRefresh(free)) {
-            LOG.log(Level.WARNING, "the framework did not let go of {0} in time", free);
+            LOG.log(Level.WARNING, "the framework did not release {0} in time", free);
         }
     }
 

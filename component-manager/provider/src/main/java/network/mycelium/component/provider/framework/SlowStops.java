@@ -21,9 +21,9 @@ import org.osgi.framework.wiring.BundleCapability;
 import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleRevision;
 
-/// Bundles that take longer to stop than anybody waits for them. Each leaves the framework as soon as it has stopped.
-/// Until then the framework resolves no other singleton of its name: who needs one waits, and after
-/// the patience runs beside what will not stop. Thread-safe.
+/// Bundles that exceed the stop timeout. Each leaves the framework as soon as it has stopped. Until then the framework
+/// resolves no other singleton of its name: the successor waits for the grace period, and then runs beside it.
+/// Thread-safe.
 final class SlowStops {
     private static final Logger LOG = System.getLogger(SlowStops.class.getName());
 
@@ -35,7 +35,7 @@ final class SlowStops {
     /// Guarded by this.
     private boolean hooked;
 
-    /// @param stopping is interrupted after the patience
+    /// @param stopping is interrupted after the grace period
     private record Stop(Bundle bundle, Thread stopping, Thread removal, long givenUp) {
         private Duration age() {
             return Duration.ofNanos(System.nanoTime() - givenUp);
@@ -91,7 +91,7 @@ final class SlowStops {
             }
             // Waits until the bundle has stopped, or has started and can be stopped.
             bundle.uninstall();
-            LOG.log(Level.INFO, "{0} has stopped at last, and is removed", name(bundle));
+            LOG.log(Level.INFO, "{0} has stopped, and is removed", name(bundle));
         } catch (BundleException | IllegalStateException e) {
             LOG.log(Level.WARNING, "{0} is not removed before the node restarts: {1}", name(bundle), e.getMessage());
             return;
@@ -156,7 +156,7 @@ final class SlowStops {
 
         @Override
         public void filterResolvable(Collection<BundleRevision> candidates) {
-            // Whoever is there may be resolved.
+            // Any installed bundle may be resolved.
         }
 
         @Override

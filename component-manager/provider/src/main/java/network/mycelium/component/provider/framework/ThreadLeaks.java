@@ -93,7 +93,7 @@ public final class ThreadLeaks {
         try {
             return packages.isEmpty() ? List.of() : VirtualThreads.running(this::isPrivate);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "virtual threads that stay behind are not found: {0}", e.toString());
+            LOG.log(Level.WARNING, "leaked virtual threads cannot be detected: {0}", e.toString());
             return List.of();
         }
     }

@@ -11,7 +11,8 @@ public record Verdict(Kind kind, String problem) {
         READY,
         /// A bundle is being downloaded, or is about to be installed after that.
         DOWNLOADING,
-        /// A service is missing. A restart does not bring it, and SCR goes on when it comes.
+        /// A service is missing. A restart does not help, and SCR activates the component when the service
+        /// arrives.
         UNSATISFIED,
         /// A DS component with settings failed to activate. The settings may be at fault, and not the version.
         MISCONFIGURED,

@@ -128,7 +128,7 @@ public final class Planner {
             if (!holders.isEmpty() && !change.force()) {
                 throw new ComponentException(
                         Kind.HELD,
-                        "%s stays: it is held by %s. `component why %s` tells more; `component unload --force` unloads it all the same."
+                        "%s stays: it is held by %s. `component why %s` shows details; `component unload --force` unloads it anyway."
                                 .formatted(component.key(), String.join(", ", holders), component.name()));
             }
             return drafts.unload(component);
@@ -347,7 +347,7 @@ public final class Planner {
     }
 
     private static String explain(Rejected rejected) {
-        return "%s failed too often on this node and is not loaded again: %s. `component history %s` tells more; --force tries it again"
+        return "%s failed too often on this node and is not loaded again: %s. `component history %s` shows details; --force retries it"
                 .formatted(
                         ComponentRecord.key(rejected.component(), rejected.version()),
                         rejected.problem(),

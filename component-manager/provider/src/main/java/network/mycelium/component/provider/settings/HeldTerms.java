@@ -248,6 +248,6 @@ public final class HeldTerms implements AutoCloseable {
         now.forEach((component, problems) -> problems.stream()
                 .filter(problem -> !mistakes.getOrDefault(component, List.of()).contains(problem))
                 .forEach(problem ->
-                        LOG.log(Level.WARNING, "a setting of {0} does not hold here: {1}", component, problem)));
+                        LOG.log(Level.WARNING, "a setting of {0} is not in effect here: {1}", component, problem)));
     }
 }

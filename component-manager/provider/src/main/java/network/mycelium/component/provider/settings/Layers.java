@@ -21,11 +21,11 @@ import org.osgi.service.cm.ConfigurationEvent;
 import org.osgi.service.cm.ConfigurationPlugin;
 import org.osgi.service.cm.SynchronousConfigurationListener;
 
-/// Lays directed settings under those that Configuration Admin has, which are the node's own operator's, as they are
-/// given to a component (OSGi Compendium 104.9). So whoever is configured sees both at once, and what is written is
-/// the operator's alone. For a pid that he does not configure there is a configuration with nothing in it but a mark.
+/// Merges directed settings below the local ones of Configuration Admin when they are delivered to a component (OSGi
+/// Compendium 104.9). The component sees both, and only the local ones are stored. A PID without local settings gets a
+/// configuration that contains only a marker.
 ///
-/// Safe from any thread.
+/// Thread-safe.
 final class Layers implements ConfigurationPlugin, SynchronousConfigurationListener, AutoCloseable {
     private static final Logger LOG = System.getLogger(Layers.class.getName());
 
@@ -91,7 +91,7 @@ final class Layers implements ConfigurationPlugin, SynchronousConfigurationListe
         }
     }
 
-    /// Has whoever is configured by a pid look again.
+    /// Delivers the configuration of a PID again.
     private void tell(String pid) {
         try {
             Configuration there = find(pid);
@@ -103,7 +103,7 @@ final class Layers implements ConfigurationPlugin, SynchronousConfigurationListe
                 there.delete();
             }
         } catch (IOException | IllegalArgumentException | IllegalStateException | InvalidSyntaxException e) {
-            LOG.log(Level.ERROR, "what the network sets of " + pid + " does not hold here", e);
+            LOG.log(Level.ERROR, "the directed configuration of " + pid + " is not in effect here", e);
         }
     }
 

@@ -18,7 +18,7 @@ record SettingKey(String pid, String key) {
     static SettingKey parse(String text) {
         int slash = text.indexOf('/');
         if (slash <= 0 || slash == text.length() - 1) {
-            throw new IllegalArgumentException("\"%s\" is no setting: that is PID/KEY".formatted(text));
+            throw new IllegalArgumentException("Invalid setting \"%s\": expected PID/KEY".formatted(text));
         }
         return new SettingKey(text.substring(0, slash), text.substring(slash + 1));
     }

@@ -76,7 +76,7 @@ final class TermsFile {
         } catch (IOException e) {
             LOG.log(
                     Level.WARNING,
-                    "{0} cannot be read, so settings that the network directs hold when it is heard: {1}",
+                    "{0} cannot be read, so directed settings take effect only after a sync: {1}",
                     file,
                     e.getMessage());
             return Optional.empty();

@@ -135,7 +135,7 @@ public final class Journal implements AutoCloseable {
     private UnusableException unknown(String why) {
         last = NodeSet.EMPTY;
         return new UnusableException(
-                "The journal %s is of a format that this version does not know: %s. Nothing of it runs, it is left as it is, and nothing can be loaded. Start the version that wrote it; or move it away, start the node again, and load the components anew."
+                "The journal %s is of a format that this version does not know: %s. Nothing of it runs, it is left as it is, and nothing can be loaded. Start the version that wrote it; or move it away, start the node again, and reload the components."
                         .formatted(file, why));
     }
 
@@ -160,7 +160,7 @@ public final class Journal implements AutoCloseable {
         } catch (NodeSetCodec.UnknownFormatException e) {
             throw unknown(e.getMessage());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "a whole record at byte {0} of {1} makes no set: {2}", at, file, e.getMessage());
+            LOG.log(Level.WARNING, "the record at byte {0} of {1} is invalid: {2}", at, file, e.getMessage());
             return at;
         }
         return at + HEADER + length;
@@ -171,7 +171,7 @@ public final class Journal implements AutoCloseable {
         AtomicFiles.writePrivate(aside, bytes);
         LOG.log(
                 Level.WARNING,
-                "the journal {0} is damaged; generation {1}, its last whole record, counts. As it was it is kept in {2}; `component list` tells what runs, load what is missing",
+                "the journal {0} is damaged; generation {1}, its last complete record, is used. The original is kept in {2}; check `component list`, and load what is missing",
                 file,
                 last.generation(),
                 aside);
@@ -224,7 +224,7 @@ public final class Journal implements AutoCloseable {
         try {
             replace(content);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the journal could not be rewritten and goes on growing", e);
+            LOG.log(Level.WARNING, "the journal could not be compacted and keeps growing", e);
         }
     }
 

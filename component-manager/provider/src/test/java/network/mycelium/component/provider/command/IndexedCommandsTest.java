@@ -24,7 +24,8 @@ class IndexedCommandsTest {
     private final List<String> loaded = new ArrayList<>();
     private State state = State.ACTIVE;
     private final IndexedCommands commands = new IndexedCommands(
-            Fakes.of(ManagerConfig.class, Map.of("command_patience_millis", a -> 5000L)),
+            Fakes.of(
+                    ManagerConfig.class, Map.of("command_patience_millis", a -> 1L, "command_wait_millis", a -> 5000L)),
             Fakes.of(
                     RepositoryIndex.class,
                     Map.of(

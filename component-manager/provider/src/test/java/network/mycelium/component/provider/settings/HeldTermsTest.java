@@ -142,7 +142,7 @@ class HeldTermsTest {
                 .hasSize(3)
                 .anyMatch(p -> p.contains("port takes a whole number from 1 to 65535, not 70000"))
                 .anyMatch(p -> p.contains("no setting levle in test.pid. There are: port, hosts, level, word"))
-                .anyMatch(p -> p.contains("\"nonsense\" is no setting"));
+                .anyMatch(p -> p.contains("Invalid setting \"nonsense\""));
         assertThat(terms.problems().get("b")).containsExactly("test.pid/hosts is set by what is directed of a");
     }
 

@@ -44,8 +44,8 @@ class SettingKeyTest {
                 "word|x|is a secret",
                 "other.pid/port|7|there are no settings other.pid. There are: test.pid",
                 "test.pid~a/port|7|takes one configuration",
-                "/port|7|is no setting",
-                "test.pid/|7|is no setting",
+                "/port|7|Invalid setting",
+                "test.pid/|7|Invalid setting",
             })
     void what_no_bundle_knows_or_takes_is_refused(String key, String value, String why) throws Exception {
         var described = described(ConfiguredFramework.METATYPE);

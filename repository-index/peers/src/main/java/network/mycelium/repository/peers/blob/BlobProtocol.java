@@ -84,7 +84,7 @@ public final class BlobProtocol {
         try {
             return request(new ProtoReader(message));
         } catch (IllegalArgumentException e) {
-            throw new IOException("A request is not understood: " + e.getMessage(), e);
+            throw new IOException("Invalid request: " + e.getMessage(), e);
         }
     }
 
@@ -136,7 +136,7 @@ public final class BlobProtocol {
         try {
             return answer(new ProtoReader(Delimited.read(stream, MAX_ANSWER)));
         } catch (IllegalArgumentException e) {
-            throw new IOException("An answer is not understood: " + e.getMessage(), e);
+            throw new IOException("Invalid response: " + e.getMessage(), e);
         }
     }
 

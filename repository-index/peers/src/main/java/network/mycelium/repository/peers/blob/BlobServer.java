@@ -124,7 +124,7 @@ public final class BlobServer implements ProtocolHandler {
             }
             long left = LIMIT.toNanos() - (System.nanoTime() - begin);
             if (left <= 0) {
-                throw new SocketTimeoutException("The peer takes too long for what it asked for");
+                throw new SocketTimeoutException("The peer reads the response too slowly");
             }
             stream.timeout(Duration.ofNanos(Math.min(left, SILENCE.toNanos())));
             stream.write(piece.array(), 0, n);

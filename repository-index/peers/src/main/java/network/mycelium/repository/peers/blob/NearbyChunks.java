@@ -48,7 +48,7 @@ public final class NearbyChunks implements Transfer.Nearby {
             while (bytes.hasRemaining() && file.read(bytes) >= 0) {
                 // It counts itself.
             }
-            // Whoever takes it checks it.
+            // The caller verifies it.
             return bytes.hasRemaining() ? null : bytes.array();
         }
     }

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The folder of files that came in part, from which a later try goes on. What was not touched for a day goes, and the
-/// oldest of what is more than [#MAX_BYTES]. Safe from any thread.
+/// The directory of partial downloads, from which a retry resumes. Files are removed after a day without use, and the
+/// oldest when all exceed [#MAX_BYTES]. Thread-safe.
 final class Partials {
     static final long MAX_BYTES = 256L << 20;
     static final Duration MAX_AGE = Duration.ofDays(1);

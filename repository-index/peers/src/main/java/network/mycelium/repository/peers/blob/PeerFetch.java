@@ -52,7 +52,7 @@ final class PeerFetch {
     private String run(Stream stream, TimedInput in) throws IOException {
         BlobProtocol.write(stream, new Request(sha256, 0, 0, -1, -1));
         int had = look(answer(in));
-        // Whoever has a part of it is fetching the rest, for all that is known.
+        // A peer with a part of the file is presumably fetching the rest.
         int stale = had >= 0 ? 0 : MAX_STALE;
         while (true) {
             for (int next; asked.size() < AHEAD && (next = transfer.next(this)) != Transfer.NOTHING; ) {

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import network.mycelium.files.Sha256;
 import network.mycelium.repository.BundleRef.Chunk;
 
-/// One file on its way: which chunks are here, who has which, which are asked for. It is kept on disk as it comes and
-/// never held as a whole; a later try goes on from there. Safe from any thread.
+/// One download: which chunks are here, which peer has which, and which are requested. It is written to disk as it
+/// arrives, so a retry resumes. Thread-safe.
 ///
 /// What the fewest have is asked for first, so that those who all fetch the same file soon have something to give to
 /// each other (Cohen, "Incentives Build Robustness in BitTorrent", 2003).

@@ -63,7 +63,7 @@ final class UploadSlots {
     private void acquire(Semaphore semaphore) throws IOException {
         try {
             if (!semaphore.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("More is asked for at once than this node gives");
+                throw new IOException("This node has too many concurrent uploads");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

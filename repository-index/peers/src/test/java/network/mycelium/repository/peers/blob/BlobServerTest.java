@@ -185,7 +185,7 @@ class BlobServerTest {
             }
         });
         entered.await();
-        assertThatThrownBy(() -> slots.take(peer(1), () -> {})).hasMessageContaining("than this node gives");
+        assertThatThrownBy(() -> slots.take(peer(1), () -> {})).hasMessageContaining("too many concurrent uploads");
         var done = new AtomicInteger();
         slots.take(peer(2), done::incrementAndGet);
         assertThat(done).hasValue(1);

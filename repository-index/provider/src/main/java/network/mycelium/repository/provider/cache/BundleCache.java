@@ -22,9 +22,10 @@ import network.mycelium.files.Sha256;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore.Cached;
 
-/// The folder of verified bundles: one file a bundle, named by its digest. A file's modification time is its last use.
+/// The directory of verified bundles: one file a bundle, named by its digest. A file's modification time is its last
+/// use.
 /// A pin is an empty file `<digest>.pin`. What is retained or pinned never goes; of the rest what is unused for longer
-/// than the retention time, then the least recently used until the quota is kept. Safe from any thread.
+/// than the retention time, then the least recently used until the quota is kept. Thread-safe.
 final class BundleCache {
     private static final Logger LOG = System.getLogger(BundleCache.class.getName());
     private static final String SUFFIX = ".jar";

@@ -130,7 +130,7 @@ public final class DiskBundleStore implements BundleStore {
         }
     }
 
-    /// Whoever uses the cache goes on.
+    /// Applies new settings without a restart of the cache's users.
     @Modified
     void modified(Config changed) {
         cache.limit(changed.quota_bytes(), Duration.ofHours(changed.retention_hours()));
@@ -186,7 +186,7 @@ public final class DiskBundleStore implements BundleStore {
         }
         throw new RepositoryException(
                 Kind.UNAVAILABLE,
-                "The bundle %s (sha256 %s) cannot be had: %s. Check the source with `repo list`, or import an archive."
+                "The bundle %s (sha256 %s) is unavailable: %s. Check the source with `repo list`, or import an archive."
                         .formatted(
                                 bundle.id(),
                                 bundle.sha256(),

@@ -6,9 +6,8 @@ import java.security.MessageDigest;
 import network.mycelium.files.Sha256;
 import network.mycelium.repository.BundleRef;
 
-/// The bytes of a bundle, checked as they are read: instead of its end whoever reads it gets an exception if they are
-/// not those that the index names. So the bytes that were checked are the bytes that were read, whatever happened to
-/// the file meanwhile.
+/// The bytes of a bundle, verified as they are read. If they differ from the index, the reader gets an exception
+/// instead of the end. So the verified bytes are those that were read, even if the file changed meanwhile.
 public final class VerifiedStream extends InputStream {
     private final InputStream in;
     private final BundleRef bundle;

@@ -52,7 +52,7 @@ public final class ImportCommands implements CommandGroup {
         NetworkRepository repository = network;
         if (repository == null) {
             throw new IllegalStateException(
-                    "This node belongs to no network; `network init` makes one, `network join` joins one.");
+                    "This node belongs to no network; `network init` creates one, `network join` joins one.");
         }
         try (var sources = new SourceArguments(context, arguments, out)) {
             NetworkImports.Imported imported = imports.offer(sources.bundles(), repository);

@@ -25,7 +25,7 @@ import org.osgi.framework.Version;
 /// offer, and read when they are asked for. A node that boots with the index of yesterday parses no XML, and of a large
 /// index only those bundles take memory that something looked at.
 ///
-/// Made by [CompactIndexWriter], which describes the form. Immutable; safe from any thread.
+/// Made by [CompactIndexWriter], which describes the form. Immutable; thread-safe.
 public final class CompactIndex {
     static final long MAGIC = 0x4d59_494e_4458_0002L;
     /// Magic and checksum.
@@ -84,7 +84,7 @@ public final class CompactIndex {
         return count;
     }
 
-    /// @return empty if this is not an intact compact index of this version; then it is made anew from the XML
+    /// @return empty if this is not an intact compact index of this version; it is then rebuilt from the XML
     public static Optional<CompactIndex> open(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         if (bytes.length < HEADER_BYTES || buffer.getLong() != MAGIC || buffer.getInt() != checksum(bytes)) {

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.repository.provider.trust.Ed25519;
 
-/// The file `index.xml`: the document, and as its last line an XML comment with the instant until which the publisher
-/// stands by it, and the signature over both. One file, so that whoever replaces or reads it has an index with its own
-/// signature, and a signature by itself can be made anew without touching the document.
+/// The file `index.xml`: the document, and as its last line an XML comment with the expiry time and the signature over
+/// both. It is one file, so an index and its signature are replaced and read together. The signature can be renewed
+/// without changing the document.
 ///
 /// @param document as the publisher signed it
 /// @param expires [Instant#MAX] where it does not; of an index that is not signed too

@@ -72,7 +72,7 @@ final class Archives {
                         Kind.UNTRUSTED,
                         "The archive %s is refused: its index is not signed by %s.".formatted(archive, publisher));
             }
-            // One folder a publisher: a later archive of the same publisher takes the place of the earlier
+            // One directory a publisher: a later archive of the same publisher takes the place of the earlier
             // one.
             Path folder = into.resolve(
                     Sha256.of(publisher.getBytes(StandardCharsets.UTF_8)).substring(0, 16));
@@ -95,7 +95,7 @@ final class Archives {
         }
     }
 
-    /// Ends in a slash, though the folder may not be there yet.
+    /// Ends in a slash, though the directory may not be there yet.
     private static URI base(Path folder) {
         String uri = folder.toUri().toString();
         return URI.create(uri.endsWith("/") ? uri : uri + "/");

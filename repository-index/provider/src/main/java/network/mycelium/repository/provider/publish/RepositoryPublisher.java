@@ -45,9 +45,9 @@ import org.osgi.framework.Version;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
-/// Keeps a repository folder: `index.xml` and `bundles/NAME-VERSION.jar`. Every bundle is written before the index that
-/// names it, and the index is replaced together with its signature, so whoever reads meanwhile has the old or the new.
-/// Two publishers of one folder wait for each other.
+/// Writes a repository directory: `index.xml` and `bundles/NAME-VERSION.jar`. Every bundle is written before the index
+/// that names it, and the index is replaced atomically with its signature. Two publishers of one directory wait for
+/// each other.
 @Component(service = {Publisher.class, RepositoryPublisher.class})
 public final class RepositoryPublisher implements Publisher {
     private final Path archives;
@@ -86,7 +86,7 @@ public final class RepositoryPublisher implements Publisher {
             return Ed25519.read(key);
         } catch (NoSuchFileException e) {
             throw new RepositoryException(
-                    Kind.NOT_FOUND, "There is no key %s; make one with `repo keygen FILE`.".formatted(key), e);
+                    Kind.NOT_FOUND, "There is no key %s; create one with `repo keygen FILE`.".formatted(key), e);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new RepositoryException(
                     Kind.INVALID, "The key %s cannot be used: %s.".formatted(key, e.getMessage()), e);

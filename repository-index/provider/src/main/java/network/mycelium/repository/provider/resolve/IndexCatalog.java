@@ -15,7 +15,7 @@ import org.osgi.framework.Version;
 import org.osgi.framework.namespace.IdentityNamespace;
 import org.osgi.resource.Capability;
 
-/// All bundles of the trusted indexes at one moment, for lookup and resolution. Immutable; safe from any thread.
+/// All bundles of the trusted indexes at one moment, for lookup and resolution. Immutable; thread-safe.
 public final class IndexCatalog extends CapabilityLookup {
     private final List<CompactIndex> indexes;
 

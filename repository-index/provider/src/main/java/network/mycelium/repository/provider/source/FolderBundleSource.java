@@ -8,7 +8,7 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleSource;
 import org.osgi.service.component.annotations.Component;
 
-/// Bundles of folders on this machine, which are asked before anybody else: no other source is as near.
+/// Bundles of directories on this machine, which are asked before anybody else: no other source is as near.
 @Component(property = "service.ranking:Integer=100")
 public final class FolderBundleSource implements BundleSource {
     @Override

@@ -65,9 +65,9 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
     private AfterBoot afterBoot;
     /// By location; of what is here a source was read, or could not be.
     private final Map<URI, Held> held = new ConcurrentHashMap<>();
-    /// Held while missing indexes are read: whoever needs them waits for whoever reads them.
+    /// Held while missing indexes are read, so that other callers wait for them.
     private final ReentrantLock reading = new ReentrantLock();
-    /// Made anew when what it is made of changes.
+    /// Rebuilt when its inputs change.
     private volatile IndexCatalog catalog = new IndexCatalog(List.of());
 
     @Activate
@@ -126,8 +126,8 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
                 isExpired(source, here.expires()) ? expired(source, here.expires()) : here.problem());
     }
 
-    /// Whoever stands between this node and a web server could hold newer indexes back for ever. A folder is the
-    /// operator's own, or the network's, whose members say which index they use: nobody stands between.
+    /// An attacker between this node and a web server could withhold newer indexes indefinitely. A directory has
+    /// no such risk: it is the operator's own, or the network's, whose members announce the index that they use.
     private boolean isExpired(TrustedSource source, Instant expires) {
         return !source.isFile() && !clock.instant().isBefore(expires);
     }
@@ -243,7 +243,7 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
         TrustedSource seen = fetched.source();
         sources.check(seen);
         Held before = held.get(seen.location());
-        // A signature made anew counts; one made before, sent by whoever holds newer ones back, does not.
+        // A renewed signature counts, and a replayed older one does not.
         boolean superseded = before != null
                 && before.index() != null
                 && before.index().isOf(seen, seen.sha256())
@@ -334,7 +334,7 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
         return sources.all().stream().allMatch(source -> held.containsKey(source.location()));
     }
 
-    /// From the copy if it can be had, for that needs no network; else from the source. A folder is on this disk,
+    /// From the copy if it can be had, for that needs no network; else from the source. A directory is on this disk,
     /// so it is read itself and never stale.
     private void readMissing(TrustedSource source) {
         try {

@@ -11,7 +11,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/// Bundles from where their index says that they are: a folder or a web server.
+/// Bundles from where their index says that they are: a directory or a web server.
 @Component(property = "service.ranking:Integer=-100", configurationPid = UrlBundleSource.PID)
 @Designate(ocd = UrlBundleSource.Config.class)
 public final class UrlBundleSource implements BundleSource {

@@ -33,7 +33,7 @@ public final class UrlReader {
         return switch (String.valueOf(location.getScheme())) {
             case "file" -> Files.newInputStream(Path.of(location));
             case "http", "https" -> web(location);
-            default -> throw new IOException("no way to open " + location + ": only file, http and https are known");
+            default -> throw new IOException("cannot open " + location + ": only file, http and https are known");
         };
     }
 

@@ -17,15 +17,14 @@ import network.mycelium.node.text.TextFile;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 
-/// Which indexes this node trusts, and the newest of each that it has seen, in the file `state/sources`: what counts is
-/// on the disk before anybody uses it. A line that is no source is skipped and stays in the file for whoever mends it.
-/// Safe from any thread.
+/// The indexes that this node trusts, and the newest of each that it has seen, in the file `state/sources`. A change is
+/// stored before it is used. An invalid line is skipped and stays in the file for the operator to fix. Thread-safe.
 public final class TrustedSources {
     private static final Logger LOG = System.getLogger(TrustedSources.class.getName());
 
     private final Path file;
-    /// The distribution's own, which is not in the file: the core manifest decides which index is the right one,
-    /// and another distribution begins anew.
+    /// The distribution's own index, which is not in the file. The core manifest decides which one is valid, and
+    /// another distribution starts a new sequence.
     private final Optional<URI> builtIn;
     private final List<String> skipped = new ArrayList<>();
     /// Why the file is not known; then it is not written over either.
@@ -67,7 +66,7 @@ public final class TrustedSources {
                 skipped.add(line);
                 LOG.log(
                         Level.WARNING,
-                        "line {0} of {1} is skipped: {2}. Mend or delete it while the node is down, or add the source anew with `repo add`.",
+                        "line {0} of {1} is skipped: {2}. Fix or delete it while the node is stopped, or add the source again with `repo add`.",
                         number,
                         file,
                         e.getMessage());
