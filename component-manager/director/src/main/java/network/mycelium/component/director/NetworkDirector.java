@@ -150,20 +150,14 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         this.publisher = new DirectivePublisher(
                 statements, desired, observed, indexes, directedComponents, ledger::view, loop::isClosed);
         this.config = config;
-        LongSupplier patience = () -> failoverMillis(this.config);
+        LongSupplier patience = () -> DirectorTimeouts.failoverMillis(this.config);
         this.detector = new FailureDetector(patience);
         this.instances = new InstanceDirection(state, this.directedComponents, () -> healths, ledger, patience);
-        this.phase = new BootPhase(
-                () -> Duration.ofSeconds(Math.clamp(this.config.alone_seconds(), 0, DirectorConfig.MAX_ALONE)));
+        this.phase = new BootPhase(() -> DirectorTimeouts.alone(this.config));
         var trials = new RolloutStateFile(state.resolve("rollouts"));
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
         this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger);
-    }
-
-    private static long failoverMillis(DirectorConfig config) {
-        int seconds = config.failover_seconds() < 0 ? config.patience_seconds() : config.failover_seconds();
-        return 1000L * Math.clamp(seconds, 0, DirectorConfig.MAX_PATIENCE);
     }
 
     @Activate
@@ -334,12 +328,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         List<Ignored> all = desired.ignored();
         all.addAll(outcome.ignored());
         living.forEach(one -> one.ignored().ifPresent(all::add));
-        if (all.size() >= DesiredState.MAX_IGNORED) {
-            all.subList(DesiredState.MAX_IGNORED - 1, all.size()).clear();
-            all.add(new Ignored(
-                    "directive", "(more)", List.of(), "this list is cut; fix these entries to see the rest"));
-        }
-        return List.copyOf(all);
+        return DesiredState.bounded(all);
     }
 
     @Override

@@ -173,4 +173,14 @@ public final class DesiredState {
             return Optional.empty();
         }
     }
+
+    /// At most [#MAX_IGNORED] entries. The last entry of a full list says that it is cut.
+    public static List<Ignored> bounded(List<Ignored> all) {
+        if (all.size() < MAX_IGNORED) {
+            return List.copyOf(all);
+        }
+        List<Ignored> shown = new ArrayList<>(all.subList(0, MAX_IGNORED - 1));
+        shown.add(new Ignored("directive", "(more)", List.of(), "this list is cut; fix these entries to see the rest"));
+        return List.copyOf(shown);
+    }
 }
