@@ -189,8 +189,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     private void look() {
         Map<String, Member> members = observed.members();
         List<LiveMember> heard = observed.heard();
-        Duration up = Duration.ofNanos(System.nanoTime() - startedNanos);
-        phase.look(up, heard, members.values());
+        phase.look(Duration.ofNanos(System.nanoTime() - startedNanos), heard, members.values());
         Set<String> peers = members.values().stream()
                 .map(member -> member.peer().toString())
                 .collect(Collectors.toSet());
@@ -207,8 +206,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         var part = instances.look(
                 all, observed.view(instances.living(now, heard, peers), members, phase.isSettled()), fenced.held());
         var decided = scheduler.decide(components, own, view, phase.hasHeard(), fenced.held());
-        List<Directive> whole = components.given();
-        outcome = SpareNodes.add(decided.with(part, whole, instances.busy(whole)), all, view);
+        outcome = SpareNodes.add(decided.with(part, components.given(), instances.busy(components.given())), all, view);
         fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
         news.log(ignored());
         news.look(all.given(), outcome.courses()).forEach(event -> event.tell(listeners));

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -43,9 +41,6 @@ import org.osgi.resource.Wiring;
 public final class InstalledBundles {
     private static final Logger LOG = System.getLogger(InstalledBundles.class.getName());
     private static final String LOCATION = "mycelium:";
-
-    /// By bundle, for as long as the framework knows it.
-    private final Map<Bundle, String> startFailures = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final BundleContext context;
     private final Supplier<Duration> startTimeout;
@@ -218,7 +213,7 @@ public final class InstalledBundles {
 
     /// Why the last start of a bundle failed, or empty.
     String startFailure(Bundle bundle) {
-        return startFailures.getOrDefault(bundle, "");
+        return failures.reason(bundle);
     }
 
     public void start(Bundle bundle) throws BundleException {
@@ -230,14 +225,8 @@ public final class InstalledBundles {
             startLimited(bundle);
             // It may have been halted while it started.
             checkHalted(bundle);
-            startFailures.remove(bundle);
             failures.clear(bundle);
         } catch (BundleException e) {
-            Throwable root = e;
-            while (root.getCause() != null && root.getCause().getMessage() != null) {
-                root = root.getCause();
-            }
-            startFailures.put(bundle, root.getMessage());
             failures.record(bundle, e);
             throw e;
         }

@@ -5,7 +5,9 @@ import java.io.StringWriter;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.WeakHashMap;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 
@@ -16,9 +18,22 @@ public final class StartFailures {
     /// By `NAME VERSION`. Text, because an exception would keep the bundle's classes in memory.
     private final SequencedMap<String, String> traces = new LinkedHashMap<>();
 
+    /// By bundle, for as long as the framework knows it.
+    private final Map<Bundle, String> reasons = new WeakHashMap<>();
+
     StartFailures() {}
 
+    /// Why the last start of a bundle failed, or empty.
+    synchronized String reason(Bundle bundle) {
+        return reasons.getOrDefault(bundle, "");
+    }
+
     synchronized void record(Bundle bundle, BundleException failure) {
+        Throwable root = failure;
+        while (root.getCause() != null && root.getCause().getMessage() != null) {
+            root = root.getCause();
+        }
+        reasons.put(bundle, root.getMessage());
         if (failure.getCause() == null) {
             return;
         }
@@ -31,6 +46,7 @@ public final class StartFailures {
     }
 
     synchronized void clear(Bundle bundle) {
+        reasons.remove(bundle);
         traces.remove(Readiness.id(bundle));
     }
 
