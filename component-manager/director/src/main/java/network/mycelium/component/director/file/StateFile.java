@@ -70,7 +70,7 @@ record StateFile(String path, String name, Map<String, Map<String, Map<String, O
     }
 
     /// JSON is not left to the YAML parser, which refuses some valid JSON, such as long keys.
-    private static Object read(String path, String text, Places places) {
+    static Object read(String path, String text, Places places) {
         boolean isJson = YAML_NAME.matcher(path).matches() ? JsonText.isValue(text) : JsonSource.isLikely(text);
         return isJson ? JsonSource.read(text, places) : YamlSource.read(text, places);
     }

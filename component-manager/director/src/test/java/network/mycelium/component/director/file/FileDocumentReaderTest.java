@@ -1,0 +1,28 @@
+package network.mycelium.component.director.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import network.mycelium.component.document.DocumentReader;
+import org.junit.jupiter.api.Test;
+
+class FileDocumentReaderTest {
+    private final DocumentReader reader = new FileDocumentReader();
+
+    @Test
+    void yaml_and_commented_json_give_the_same_values() {
+        var expected = Map.of("name", "web", "ports", List.of(80L, "53/udp"));
+        assertThat(reader.read("web.yaml", "# A site\nname: web\nports: [80, 53/udp]\n"))
+                .isEqualTo(expected);
+        assertThat(reader.read("web.json", "// A site\n{\"name\": \"web\", \"ports\": [80, \"53/udp\",],}"))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void an_error_names_the_file_and_the_line() {
+        assertThatThrownBy(() -> reader.read("web.yaml", "name: a\nname: b\n"))
+                .hasMessageStartingWith("web.yaml: Invalid YAML at line 2");
+    }
+}
