@@ -201,6 +201,14 @@ class ArchitectureIT {
     }
 
     @Test
+    void the_packages_of_containers_have_no_cycle() {
+        slices().matching("network.mycelium.containers.provider.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES);
+    }
+
+    @Test
     void of_libp2p_only_tcp_knows_sockets() {
         noClasses()
                 .that()

@@ -328,6 +328,15 @@ class ContainersIT {
         network.awaitGone("filed");
     }
 
+    @Test
+    @Order(6)
+    void another_bundle_deploys_through_the_api_and_brings_a_task_driver() throws Exception {
+        try (var client = new ContainerApiClient(network, temp)) {
+            client.runsContainers();
+            client.bringsADriver(temp);
+        }
+    }
+
     /// Deploys and undeploys under one name, with one to three replicas.
     private static Void comeAndGo(int first, int cycles) throws IOException {
         String name = "again" + first;

@@ -3,6 +3,7 @@ package network.mycelium.containers.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.containers.core.document.Document;
 
 /// What somebody wants to run: one image in a number of containers, which are one service. Made by [Document], which
 /// checks it.
@@ -47,10 +48,13 @@ public record Deployment(
         Access access,
         Security security,
         Optional<Machine> machine,
+        Driver driver,
         Map<String, String> labels) {
     public static final int EVERYWHERE = -1;
 
     public static final String DEFAULT_NAMESPACE = "default";
+    /// The longest DNS label.
+    private static final int MAX_LABEL = 63;
 
     /// Whether a program that ended begins again.
     public enum Restart {
@@ -106,9 +110,20 @@ public record Deployment(
 
     /// What a container of it is made of. While this is equal, a change of the deployment leaves its containers alone.
     public List<Object> container() {
-        return List.of(
+        List<Object> parts = List.of(
                 key(), uid, revision, image, program, singleton, resources, volumes, config, secrets, health, restart,
                 security, machine);
+        // The ID of a container is a hash of this list, so a built-in driver adds nothing to it.
+        return driver.isBuiltIn() ? parts : List.of(parts, driver);
+    }
+
+    /// The DNS name and host name of a replica. Two revisions that run side by side have different replica names.
+    public String replicaName(int number) {
+        String end = switch (update.strategy()) {
+            case ROLLING -> "-" + number;
+            case BLUE_GREEN -> "-%d-r%d".formatted(number, revision);
+        };
+        return name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end;
     }
 
     /// Whether a second node has a copy of its virtual machine, to go on with.

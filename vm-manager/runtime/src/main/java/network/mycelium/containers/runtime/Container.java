@@ -1,9 +1,9 @@
 package network.mycelium.containers.runtime;
 
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Map;
 import network.mycelium.containers.runtime.log.LogQuery;
-import network.mycelium.containers.runtime.log.Logs;
 import network.mycelium.containers.runtime.session.Attached;
 import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
@@ -59,7 +59,7 @@ public interface Container {
     Attached attach() throws RuntimeFault;
 
     /// What the program wrote; also while it does not run, until old logs of removed containers go.
-    Logs logs(LogQuery query) throws RuntimeFault;
+    InputStream logs(LogQuery query) throws RuntimeFault;
 
     /// Copies a file or folder of the machine into the running container. Symbolic links there lead nowhere else.
     ///

@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.parsedBy;
 
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -13,13 +14,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import network.mycelium.containers.ReplicaHandle;
+import network.mycelium.containers.Replicas;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.deploy.ReplicaLocator;
+import network.mycelium.containers.provider.driver.ExternalContainer;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.provider.remote.Window;
-import network.mycelium.containers.provider.run.Deployments;
+import network.mycelium.containers.provider.run.LocalDeployments;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.Usage;
@@ -45,16 +51,19 @@ public final class ContainerCommands implements CommandGroup {
     private static final String REPLICA_HELP = "A deployment, optionally with a replica's name, number or node";
 
     private final Engine engine;
-    private final Deployments deployments;
+    private final LocalDeployments deployments;
+    private final Replicas replicas;
     private final Reach reach;
-    private final Places places;
+    private final ReplicaLocator places;
 
     @Activate
     public ContainerCommands(
             @Reference Engine engine,
-            @Reference Deployments deployments,
+            @Reference LocalDeployments deployments,
             @Reference Reach reach,
-            @Reference Places places) {
+            @Reference ReplicaLocator places,
+            @Reference Replicas replicas) {
+        this.replicas = replicas;
         this.engine = engine;
         this.deployments = deployments;
         this.reach = reach;
@@ -216,8 +225,9 @@ public final class ContainerCommands implements CommandGroup {
             table.row(
                     container.id(),
                     usage.memoryBytes(),
-                    container.spec().limits().memoryBytes(),
-                    usage.processorTime().toMillis() / 1000.0,
+                    container instanceof ExternalContainer task
+ ? task.memoryLimit() : container.spec().limits().memoryBytes(),
+ usage.processorTime().toMillis() / 1000.0,
                     usage.processes(),
                     usage.outOfMemory());
         }
@@ -256,8 +266,8 @@ public final class ContainerCommands implements CommandGroup {
         boolean follow = a.has("--follow");
         int tail = a.is("--tail", "all") ? -1 : a.number("--tail", follow ? 10 : -1);
         Optional<Instant> since = a.has("--since") ? Optional.of(a.get("--since", Instant.class)) : Optional.empty();
-        List<Places.Place> where = places.of(name);
-        Function<Places.Place, Request> request = place -> Request.logs(place.container(), tail, since, follow);
+        List<ReplicaLocator.Place> where = places.of(name);
+        Function<ReplicaLocator.Place, Request> request = place -> Request.logs(place.container(), tail, since, follow);
         if (follow) {
             new LogFollower(reach, out).follow(() -> places.now(name), request);
         } else {
@@ -279,27 +289,39 @@ public final class ContainerCommands implements CommandGroup {
     }
 
     private Object attach(Arguments a, PrintStream out) throws Exception {
-        Places.Place place = places.of(a.text("DEPLOYMENT")).getFirst();
+        ReplicaLocator.Place place = places.of(a.text("DEPLOYMENT")).getFirst();
         reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), out, out, new Window()));
         return null;
+    }
+
+    private record CallerTerminal(Screen screen, Window window) implements ReplicaHandle.Terminal {
+        @Override
+        public void onResize(Consumer<Screen> receiver) {
+            window.follow(receiver);
+        }
     }
 
     private Object exec(Arguments a, PrintStream out) throws Exception {
         // Docker's -it is skipped here. As declared flags, -i and -t would be taken out of the program's arguments.
         int first = a.word(0).matches("-[it]+") ? 1 : 0;
-        Places.Place place = places.of(a.word(first)).getFirst();
+        String name = a.word(first);
+        ReplicaHandle replica = replicas.find(name).stream().findFirst().orElseThrow(() -> places.missing(name));
         List<String> command = a.words().subList(first + 1, a.words().size());
         if (command.isEmpty()) {
             throw new UsageException("Missing argument COMMAND.");
         }
         var window = new Window();
-        var streams = new Streams(a.input(), out, out, window);
+        OutputStream output = out;
+        OutputStream error = out;
         Optional<Screen> screen = Optional.empty();
         if (a.input() instanceof CallerStreams caller) {
-            streams = new Streams(a.input(), caller.out(), caller.error(), window);
+            output = caller.out();
+            error = caller.error();
             screen = caller.takeTerminal(window);
         }
-        int exit = reach.run(place.node(), Request.exec(place.container(), command, screen), streams);
+        int exit = screen.isPresent()
+                ? replica.exec(command, a.input(), output, new CallerTerminal(screen.get(), window))
+                : replica.exec(command, a.input(), output, error);
         out.flush();
         if (exit != 0) {
             // A user who leaves an interactive shell needs no message.

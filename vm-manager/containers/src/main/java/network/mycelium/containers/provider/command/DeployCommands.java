@@ -4,32 +4,29 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.duration;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import network.mycelium.component.Directive;
+import java.util.function.Consumer;
 import network.mycelium.component.Director;
-import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.document.DocumentReader;
+import network.mycelium.containers.DeploymentChange;
+import network.mycelium.containers.DeploymentRequest;
+import network.mycelium.containers.Deployments;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
-import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.provider.Engine;
-import network.mycelium.containers.provider.image.ImageHolders;
+import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.serve.Services;
-import network.mycelium.containers.provider.volume.VolumeKeys;
-import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.identity.SealedStatements;
-import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import org.osgi.service.component.annotations.Activate;
@@ -41,31 +38,23 @@ import org.osgi.service.component.annotations.Reference;
 public final class DeployCommands implements CommandGroup {
 
     private final Engine engine;
-    private final Director director;
-    private final Directing directing;
-    private final MachineChanges machines;
-    private final Services services;
-    private final Statements statements;
-    private final SealedStatements sealed;
+    private final Deployments deployments;
+    private final DocumentReader reader;
+    private final DeploymentDirectives directing;
     private final ServiceTables tables;
 
     @Activate
     public DeployCommands(
             @Reference Engine engine,
+            @Reference Deployments deployments,
+            @Reference DocumentReader reader,
             @Reference Director director,
-            @Reference InstanceStates states,
             @Reference Services services,
-            @Reference Volumes volumes,
-            @Reference Statements statements,
-            @Reference SealedStatements sealed,
             @Reference NetworkIdentity identity) {
         this.engine = engine;
-        this.director = director;
-        this.directing = new Directing(engine.addresses(), director, volumes::near);
-        this.machines = new MachineChanges(director, directing, states, sealed);
-        this.services = services;
-        this.statements = statements;
-        this.sealed = sealed;
+        this.deployments = deployments;
+        this.reader = reader;
+        this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.tables = new ServiceTables(director, directing, services, identity);
     }
 
@@ -87,7 +76,7 @@ public final class DeployCommands implements CommandGroup {
                                 .usesKey()
                                 .example("web --image nginx:1.27 --replicas 3 --port 80 --memory 512M --cpus 0.5")
                                 .example("db --vm alpine-vm --disk 20G --ssh-key id_ed25519.pub")
-                                .example("--file app.json")
+                                .example("--file app.yaml")
                                 .runs(this::deploy),
                         Command.named("undeploy", "Remove a deployment from all nodes")
                                 .details("Its volumes and disks are retained.")
@@ -124,59 +113,44 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Object deploy(Arguments a, PrintStream out) throws Exception {
-        Map<String, Object> fields = DeploymentWords.fields(a);
-        boolean whole = a.has("--file");
+        String fields = Json.write(DeploymentWords.fields(a, reader));
         int seconds = a.is("--wait", "-1")
                 ? 0
                 : Math.clamp(Math.ceilDiv(a.duration("--wait").toMillis(), 1000), 0, Integer.MAX_VALUE);
-        Optional<DiskOrder> order = a.has("--new-disk") ? MachineChanges.order(Optional.empty()) : Optional.empty();
         var warnings = new DeployWarnings(a, out);
-        var pinning = new Pinning(engine, directing, !a.has("--dry-run"), warnings::add);
+        DeploymentRequest request = (a.has("--file") ? DeploymentRequest.of(fields) : DeploymentRequest.patch(fields))
+                .withForce(a.has("--force"))
+                .withNewDisk(a.has("--new-disk"))
+                .withWarnings(warnings::add);
         if (a.has("--dry-run")) {
-            return explained(directing.directive(
-                    machines.check(wanted(fields, whole, pinning), order).document()));
+            Table table = Table.of("node", "runs it", "why");
+            deployments
+                    .explain(request)
+                    .forEach(each -> table.row(each.name(), each.chosen() ? "yes" : "no", each.why()));
+            return table;
         }
-        var change = new AtomicReference<MachineChanges.Change>();
-        Directive signed = director.change(
-                Directing.key(Directing.instance(fields)),
-                now -> {
-                    change.set(machines.check(wanted(fields, whole, pinning), order));
-                    Document document = machines.seal(change.get());
-                    VolumeKeys.prepare(document.deployment(), sealed);
-                    return directing.directive(document);
-                },
-                a.has("--force"));
-        if (statements.waits("directive", signed.key())) {
-            return statements.told("directive", signed.key());
+        DeploymentChange change = deployments.apply(request);
+        if (change.pending().isPresent()) {
+            return change.pending().get();
         }
-        machines.signed(change.get());
         if (!a.has("--json")) {
-            change.get().notes().forEach(out::println);
+            change.notes().forEach(out::println);
         }
-        Deployment deployment = Directing.document(signed).deployment();
-
-        if (seconds > 0 && deployment.replicas() != 0) {
-            new Wait(director, services::of, a.has("--json") ? null : out, System::nanoTime)
-                    .until(deployment, signed, seconds);
+        if (seconds > 0) {
+            change.awaitReady(Duration.ofSeconds(seconds), progress(a, out));
         }
-        warnings.awaitCopy(new ImageHolders(engine, director), deployment.image(), seconds);
-        return warnings.addTo(reached(deployment));
+        warnings.awaitCopy(change, seconds);
+        return warnings.addTo(reached(Document.parse(change.document()).deployment()));
     }
 
-    /// The current deployment with these fields changed, or the content of a file.
-    private Document wanted(Map<String, Object> fields, boolean whole, Pinning pinning) throws ImageFault {
-        Document document = directing.changed(fields, whole);
-        if (!document.unknown().isEmpty()) {
-            throw new IllegalArgumentException("Unknown deployment fields: %s. See docs/containers.md."
-                    .formatted(String.join(", ", document.unknown())));
-        }
-        return pinning.pinned(document, fields.containsKey("image"));
-    }
-
-    private Object explained(Directive directive) {
-        Table table = Table.of("node", "runs it", "why");
-        director.explain(directive).forEach(each -> table.row(each.name(), each.chosen() ? "yes" : "no", each.why()));
-        return table;
+    /// Prints the progress of a rollout, unless the output is JSON.
+    static Consumer<String> progress(Arguments a, PrintStream out) {
+        return line -> {
+            if (!a.has("--json")) {
+                out.println("  " + line);
+                out.flush();
+            }
+        };
     }
 
     private Shown reached(Deployment deployment) {
@@ -207,13 +181,9 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Object undeploy(String instance) throws Exception {
-        Directive directive = directing.named(instance);
-        director.withdraw(directive.key());
-        machines.release(Optional.of(Directing.document(directive).deployment()));
-        return statements.waits("directive", directive.key())
-                ? statements.told("directive", directive.key())
-                : "Removing %s from all nodes.%s"
-                        .formatted(instance, kept(Directing.document(directive).deployment()));
+        Deployment deployment =
+                DeploymentDirectives.document(directing.named(instance)).deployment();
+        return deployments.delete(instance).orElse("Removing %s from all nodes.%s".formatted(instance, kept(deployment)));
     }
 
     private static String kept(Deployment deployment) {
@@ -225,16 +195,15 @@ public final class DeployCommands implements CommandGroup {
 
     private Object scale(Arguments a) throws Exception {
         String instance = a.text("DEPLOYMENT");
-        Object replicas = a.get("N", Object.class);
-        Directive directive =
-                director.change(Directing.key(instance), now -> directing.scaled(instance, replicas), a.has("--force"));
-        return statements.waits("directive", directive.key())
-                ? statements.told("directive", directive.key())
-                : "Scaling %s to %s."
-                        .formatted(
-                                instance,
-                                a.is("N", "all")
-                                        ? "one replica on each node"
-                                        : replicas + (replicas.equals(1L) ? " replica" : " replicas"));
+        int replicas = a.is("N", "all") ? Deployments.ALL_NODES : a.number("N");
+        String count = switch (replicas) {
+            case Deployments.ALL_NODES -> "one replica on each node";
+            case 1 -> "1 replica";
+            default -> replicas + " replicas";
+        };
+        return deployments
+                .scale(instance, replicas, a.has("--force"))
+                .pending()
+                .orElse("Scaling %s to %s.".formatted(instance, count));
     }
 }

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import network.mycelium.containers.provider.image.ImageHolders;
+import network.mycelium.containers.DeploymentChange;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Shown;
 
@@ -34,8 +34,8 @@ final class DeployWarnings {
     /// Waits until the image would survive this node, and warns if it does not get there.
     ///
     /// @param seconds the timeout of the command; 0 not to wait
-    void awaitCopy(ImageHolders holders, String image, int seconds) throws IOException, InterruptedException {
-        if (seconds > 0 && !holders.awaitCopy(image, Duration.ofSeconds(Math.min(seconds, COPY_SECONDS)))) {
+    void awaitCopy(DeploymentChange change, int seconds) throws IOException, InterruptedException {
+        if (seconds > 0 && !change.awaitImageCopy( Duration.ofSeconds(Math.min(seconds, COPY_SECONDS)))) {
             add("The image is still only on this node. `node health` reports it until another node has a copy.");
         }
     }

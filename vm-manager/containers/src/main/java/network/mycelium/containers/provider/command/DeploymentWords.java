@@ -11,14 +11,15 @@ import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.keyword;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.component.document.DocumentReader;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
-import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandBuilder;
@@ -37,7 +38,7 @@ final class DeploymentWords {
         return deploy.argument("[NAME]", "NAME or NAME.NAMESPACE. Default: the last part of the image's name")
                 .option("--image IMAGE", "Container image to run, such as nginx:1.27")
                 .option("--vm IMAGE", "Disk image to boot as a VM")
-                .option("--file FILE", PATH, "JSON file with the whole deployment, in place of NAME and its options")
+                .option("--file FILE", PATH, "YAML or JSON file with the whole deployment, in place of NAME and its options")
                 .option(
                         "--namespace NAMESPACE",
                         TEXT.orElse(Deployment.DEFAULT_NAMESPACE),
@@ -76,12 +77,12 @@ final class DeploymentWords {
     }
 
     /// The fields that the command line sets, or all fields of its file.
-    static Map<String, Object> fields(Arguments a) throws IOException {
+    static Map<String, Object> fields(Arguments a, DocumentReader reader) throws IOException {
         if (a.has("--file")) {
             if (a.has("--image") || a.has("NAME")) {
                 throw new UsageException("Option --file cannot be combined with NAME or --image: the file sets both.");
             }
-            return Document.parse(TextFile.read(a.file("--file"))).fields();
+            return file(a.file("--file"), reader);
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         String image = a.option("--image", a.option("--vm", ""));
@@ -102,6 +103,18 @@ final class DeploymentWords {
         }
         options(a, fields);
         machine(a, fields);
+        return fields;
+    }
+
+    private static Map<String, Object> file(Path file, DocumentReader reader) throws IOException {
+        if (!(reader.read(file.toString(), TextFile.read(file)) instanceof Map<?, ?> read)) {
+            throw new IllegalArgumentException(
+                    "%s has no deployment: expected an object with the fields name and image.".formatted(file));
+        }
+        Map<String, Object> fields = new LinkedHashMap<>();
+        read.forEach((name, value) -> fields.put(name.toString(), value));
+        // It is for the editor.
+        fields.remove("$schema");
         return fields;
     }
 

@@ -8,15 +8,12 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.component.ComponentManager;
+import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.images.Image;
-import network.mycelium.containers.images.Resolved;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.registry.Login;
-import network.mycelium.containers.images.store.Named;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.ImageKeys;
-import network.mycelium.containers.provider.image.ImportHold;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -35,11 +32,11 @@ public final class ImageCommands implements CommandGroup {
     private static final ValueType IMAGE = parsedBy(network.mycelium.containers.images.model.Reference::parse);
 
     private final Engine engine;
-    private final ComponentManager manager;
+    private final ContainerImages images;
 
     @Activate
-    public ImageCommands(@Reference Engine engine, @Reference ComponentManager manager) {
-        this.manager = manager;
+    public ImageCommands(@Reference Engine engine, @Reference ContainerImages images) {
+        this.images = images;
         this.engine = engine;
     }
 
@@ -96,19 +93,16 @@ public final class ImageCommands implements CommandGroup {
     }
 
     private String load(Arguments a) throws Exception {
-        Image image = engine.images().importFrom(a.file("FILE"), reference(a, "IMAGE"));
-        ImportHold.take(manager);
+        String pinned = images.importFrom(a.file("FILE"), a.text("IMAGE"));
         // Other nodes trust only the tags of operators.
-        String pinned = image.reference().familiar();
         return "Imported %s. Other nodes download it from this one. Run it with `container deploy --image %s`."
                 .formatted(pinned, engine.isOperator() ? a.text("IMAGE") : pinned);
     }
 
     private String pull(Arguments a) throws Exception {
-        Resolved found = engine.images().renew(reference(a, "IMAGE"), Platform.here());
-        engine.images().unpack(found.image()).close();
-        return found.warning().map("Warning: %s\n"::formatted).orElse("")
-                + "Pulled %s.".formatted(found.image().reference().familiar());
+        var text = new StringBuilder();
+        String pinned = images.pull(a.text("IMAGE"), warning -> text.append("Warning: %s\n".formatted(warning)));
+        return text + "Pulled %s.".formatted(pinned);
     }
 
     private String sign(Arguments a) throws Exception {
@@ -144,31 +138,28 @@ public final class ImageCommands implements CommandGroup {
 
     private Table images() {
         Table table = Table.of("image", "digest", "used", "kept");
-        for (Named image : engine.images().store().all()) {
+        for (ContainerImages.StoredImage image : images.list()) {
             table.row(
-                    image.reference().familiar(),
-                    image.image().digest(),
-                    image.used(),
-                    image.kept() ? "until it is forgotten" : "while there is room");
+                    image.reference(),
+                    image.digest(),
+                    image.lastUsed(),
+                    image.isPinned() ? "until it is forgotten" : "while there is room");
         }
         return table;
     }
 
     private String forget(Arguments a) throws IOException {
-        if (!engine.images().store().remove(reference(a, "IMAGE"))) {
+        if (!images.remove(a.text("IMAGE"))) {
             throw new IllegalArgumentException(
                     "This node has no image %s. See `container images`.".formatted(a.text("IMAGE")));
         }
-        engine.images().store().collect();
         return "Removed %s from this node.".formatted(a.text("IMAGE"));
     }
 
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return kind.equals("IMAGE")
-                ? engine.images().store().all().stream()
-                        .map(image -> image.reference().familiar())
-                        .toList()
+                ? images.list().stream().map(ContainerImages.StoredImage::reference).toList()
                 : List.of();
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import network.mycelium.containers.provider.command.Places.Place;
+import network.mycelium.containers.provider.deploy.ReplicaLocator.Place;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.mycelium.containers.provider.deploy.ReplicaLocator;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
@@ -25,10 +26,10 @@ record LogReader(Reach reach, PrintStream out) {
     private static final int MAX_LINE = 16 << 10;
 
     /// @param named whether each line begins with the name of its replica
-    void read(List<Places.Place> places, Function<Places.Place, Request> request, boolean named) throws Exception {
+    void read(List<ReplicaLocator.Place> places, Function<ReplicaLocator.Place, Request> request, boolean named) throws Exception {
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();
-            for (Places.Place place : places) {
+            for (ReplicaLocator.Place place : places) {
                 all.add(readers.submit(() -> {
                     try (OutputStream lines = lines(out, () -> named ? place.name() + "  " : "")) {
                         return read(place, request.apply(place), lines, named);
@@ -55,7 +56,7 @@ record LogReader(Reach reach, PrintStream out) {
     }
 
     /// @param others whether others are read too, which one that cannot be read does not end
-    private int read(Places.Place place, Request request, OutputStream lines, boolean others)
+    private int read(ReplicaLocator.Place place, Request request, OutputStream lines, boolean others)
             throws RuntimeFault, IOException, InterruptedException {
         try {
             return reach.run(place.node(), request, Streams.to(lines));

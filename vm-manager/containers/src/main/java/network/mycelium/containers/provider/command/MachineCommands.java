@@ -12,6 +12,13 @@ import network.mycelium.component.Director;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.deploy.DiskOrders;
+import network.mycelium.containers.provider.deploy.MachineChanges;
+import network.mycelium.containers.provider.deploy.ReplicaLocator;
+import network.mycelium.containers.provider.deploy.RolloutWait;
+import network.mycelium.containers.provider.deploy.SnapshotOrders;
+import network.mycelium.containers.provider.deploy.VmMigration;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
@@ -37,8 +44,8 @@ public final class MachineCommands implements CommandGroup {
     private static final int RESTART_SECONDS = 300;
 
     private final Director director;
-    private final Directing directing;
-    private final Places places;
+    private final DeploymentDirectives directing;
+    private final ReplicaLocator places;
     private final Reach reach;
     private final Services services;
     private final Statements statements;
@@ -51,12 +58,12 @@ public final class MachineCommands implements CommandGroup {
             @Reference Engine engine,
             @Reference Director director,
             @Reference InstanceStates states,
-            @Reference Places places,
+            @Reference ReplicaLocator places,
             @Reference Reach reach,
             @Reference Services services,
             @Reference Statements statements,
             @Reference SealedStatements sealed) {
-        this.directing = new Directing(engine.addresses(), director);
+        this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.director = director;
         this.places = places;
         this.reach = reach;
@@ -185,7 +192,7 @@ public final class MachineCommands implements CommandGroup {
     }
 
     private Object console(Arguments a, PrintStream out) throws Exception {
-        Places.Place place = places.of(a.text(VM)).getFirst();
+        ReplicaLocator.Place place = places.of(a.text(VM)).getFirst();
         reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), out, out, new Window()));
         return null;
     }
@@ -195,13 +202,13 @@ public final class MachineCommands implements CommandGroup {
         if (directive.count() == 0) {
             return "%s is stopped, and will start %s.".formatted(a.text(VM), how);
         }
-        new Wait(director, services::of, a.has("--json") ? null : out, System::nanoTime)
-                .until(Directing.document(directive).deployment(), directive, RESTART_SECONDS);
+        new RolloutWait(director, services::of, DeployCommands.progress(a, out), System::nanoTime)
+                .until(DeploymentDirectives.document(directive).deployment(), directive, RESTART_SECONDS);
         return "%s runs %s.".formatted(a.text(VM), how);
     }
 
     private String migrate(Arguments a, PrintStream out) throws Exception {
-        var migration = new Migration(changes, places, reach::order, this::sign, a.has("--json") ? null : out);
+        var migration = new VmMigration(changes, places, reach::order, this::sign, a.has("--json") ? null : out);
         return "%s runs on %s.".formatted(a.text(VM), migration.move(a.text(VM), a.option("NODE", "")));
     }
 
@@ -226,7 +233,7 @@ public final class MachineCommands implements CommandGroup {
         }
         return kind.equals(VM)
                 ? directing.all().values().stream()
-                        .map(directive -> Directing.document(directive).deployment())
+                        .map(directive -> DeploymentDirectives.document(directive).deployment())
                         .filter(deployment -> deployment.machine().isPresent())
                         .map(Deployment::instance)
                         .toList()

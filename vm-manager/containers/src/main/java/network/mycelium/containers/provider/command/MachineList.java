@@ -11,15 +11,18 @@ import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.deploy.MachineChanges;
+import network.mycelium.containers.provider.deploy.ReplicaLocator;
 import network.mycelium.containers.provider.machine.MachineSpecs;
 import network.mycelium.node.command.Table;
 
 /// The table of `vm list`. It names a node only if the VM serves there, and a standby only if its disk is complete.
-record MachineList(MachineChanges changes, Places places, Function<Deployment, Optional<ServiceView>> services) {
+record MachineList(MachineChanges changes, ReplicaLocator places, Function<Deployment, Optional<ServiceView>> services) {
     Table table() {
         Table table = Table.of("machine", "address", "memory", "processors", "image", "node", "backup", "status");
         for (Directive directive : changes.directing().all().values()) {
-            Deployment deployment = Directing.document(directive).deployment();
+            Deployment deployment = DeploymentDirectives.document(directive).deployment();
             if (deployment.machine().isPresent()) {
                 Optional<String> node = services.apply(deployment).stream()
                         .flatMap(view -> view.replicas().stream())

@@ -4,8 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
@@ -13,6 +11,8 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.deploy.ReportedProblems;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -20,14 +20,14 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Table;
 
 /// The tables of `container services`.
-record ServiceTables(Director director, Directing directing, Services services, NetworkIdentity identity) {
+record ServiceTables(Director director, DeploymentDirectives directing, Services services, NetworkIdentity identity) {
     Table all() {
         Map<String, ServiceView> views = new LinkedHashMap<>();
         services.all().forEach(view -> views.put(view.key(), view));
         List<NodeReport> nodes = director.nodes();
         Table table = Table.of("service", "address", "ports", "replicas", "image", "revision", "nodes", "problem");
         for (Directive directive : directing.all().values()) {
-            Deployment deployment = Directing.document(directive).deployment();
+            Deployment deployment = DeploymentDirectives.document(directive).deployment();
             List<Replica> serving = views.containsKey(deployment.key())
                     ? views.get(deployment.key()).replicas().stream()
                             .filter(Replica::serving)
@@ -46,7 +46,7 @@ record ServiceTables(Director director, Directing directing, Services services, 
                     deployment.image().replaceFirst("@sha256:.*", ""),
                     serving.stream().mapToLong(Replica::revision).max().orElse(deployment.revision()),
                     serving.stream().map(replica -> name(replica.node())).toList(),
-                    String.join("; ", problems(director, directive, nodes)));
+                    String.join("; ", ReportedProblems.of(director, directive, nodes)));
         }
         return table;
     }
@@ -54,11 +54,11 @@ record ServiceTables(Director director, Directing directing, Services services, 
     /// A row for each replica, and one for each reason why a replica is missing.
     Table replicas(String instance) {
         Directive directive = directing.named(instance);
-        Deployment deployment = Directing.document(directive).deployment();
+        Deployment deployment = DeploymentDirectives.document(directive).deployment();
         Map<String, String> problems = new LinkedHashMap<>();
         director.nodes()
                 .forEach(
-                        node -> reported(node, directive).findFirst().ifPresent(why -> problems.put(node.peer(), why)));
+                        node -> ReportedProblems.on(node, directive).findFirst().ifPresent(why -> problems.put(node.peer(), why)));
         List<Replica> replicas = services.all().stream()
                 .filter(view -> view.key().equals(deployment.key()))
                 .flatMap(view -> view.replicas().stream())
@@ -76,25 +76,6 @@ record ServiceTables(Director director, Directing directing, Services services, 
         director.shortfall(directive)
                 .forEach(why -> table.row("", "", Optional.empty(), "no", deployment.revision(), why));
         return table;
-    }
-
-    /// What the nodes report about a deployment, and why replicas have no node.
-    static List<String> problems(Director director, Directive directive, List<NodeReport> nodes) {
-        return Stream.concat(
-                        nodes.stream().flatMap(node -> reported(node, directive).map(why -> node.name() + ": " + why)),
-                        director.shortfall(directive).stream())
-                .distinct()
-                .toList();
-    }
-
-    /// What was reported of the rollout of an earlier directive is left out.
-    private static Stream<String> reported(NodeReport node, Directive directive) {
-        return node.components().stream()
-                .filter(running -> running.component().equals(directive.key())
-                        && !running.problem().isEmpty())
-                .filter(running -> !Set.of("REJECTED", "HALTED").contains(running.state())
-                        || running.version().equals(Long.toString(directive.sequence())))
-                .map(Director.Running::problem);
     }
 
     private String name(String node) {

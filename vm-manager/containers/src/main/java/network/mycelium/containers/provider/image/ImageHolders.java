@@ -8,7 +8,7 @@ import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.provider.Engine;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 
 /// Asks other nodes whether they have an image.
 public record ImageHolders(Engine engine, Director director) {

@@ -17,13 +17,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import network.mycelium.component.Director;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.store.Pin;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.machine.DiskInventory;
-import network.mycelium.containers.provider.serve.Directed;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
@@ -125,7 +126,9 @@ public final class ImageReplicator implements HealthCheck {
 
     private static Optional<String> image(String document) {
         try {
-            return Optional.of(Document.parse(document).deployment().image())
+            return Optional.of(Document.parse(document).deployment())
+                    .filter(deployment -> deployment.driver().isBuiltIn())
+                    .map(Deployment::image)
                     .filter(image -> ImageHolders.reference(image).digest().isPresent());
         } catch (IllegalArgumentException e) {
             LOG.log(Level.DEBUG, "A deployment that cannot be read has no image to keep", e);

@@ -4,7 +4,7 @@ import network.mycelium.component.Change;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 
 /// Keeps this component loaded after an image was imported or pushed. The node may have the only copy, and it serves
 /// images only while the component runs.

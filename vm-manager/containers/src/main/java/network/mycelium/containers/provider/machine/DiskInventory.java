@@ -20,7 +20,7 @@ import network.mycelium.component.state.StateHolder;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.machines.disk.Disk;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

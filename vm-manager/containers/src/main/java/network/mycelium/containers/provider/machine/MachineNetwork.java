@@ -25,7 +25,7 @@ import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.serve.StableDirectory;
+import network.mycelium.containers.provider.directory.StableDirectory;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.service.Directory;

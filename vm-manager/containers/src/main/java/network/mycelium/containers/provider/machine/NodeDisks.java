@@ -25,7 +25,7 @@ import network.mycelium.containers.machines.qemu.image.MachineImages;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.provider.Engine;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
 import org.osgi.service.component.annotations.Activate;

@@ -9,11 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.containers.provider.driver.ExternalContainer;
+import network.mycelium.containers.provider.driver.TaskReport;
 import network.mycelium.containers.provider.ssh.LocalContainers;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.log.LogQuery;
-import network.mycelium.containers.runtime.log.Logs;
 import network.mycelium.containers.runtime.session.Attached;
 import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
@@ -55,11 +56,15 @@ final class LocalWork {
                 .find(request.container())
                 .orElseThrow(() -> new RuntimeFault("There is no container %s on this node; `container list` shows all"
                         .formatted(request.container())));
+        if (request.status()) {
+            caller.out().write(TaskReport.of(container).toBytes());
+            return 0;
+        }
         if (request.attach()) {
             return attach(container, caller);
         }
         if (!request.isExec()) {
-            try (Logs log = container.logs(new LogQuery(request.since(), request.tail(), false))) {
+            try (InputStream log = container.logs(new LogQuery(request.since(), request.tail(), false))) {
                 log.transferTo(caller.out());
             }
             return 0;
@@ -84,7 +89,7 @@ final class LocalWork {
             throws RuntimeFault, IOException, InterruptedException {
         var query = new LogQuery(request.since(), request.tail(), true);
         String last = "";
-        Logs log = null;
+        InputStream log = null;
         try {
             while (true) {
                 Optional<Container> now = containers.find(request.container());
@@ -115,7 +120,7 @@ final class LocalWork {
 
     /// Until the program ends, or the caller has enough.
     private static int attach(Container container, Streams caller) throws RuntimeFault, IOException {
-        if (!container.spec().input()) {
+        if (!(container instanceof ExternalContainer) && !container.spec().input()) {
             throw new RuntimeFault(
                     "%s reads nothing that is typed: that takes \"input\": true in its deployment; `container logs -f` shows what it writes"
                             .formatted(container.id()));

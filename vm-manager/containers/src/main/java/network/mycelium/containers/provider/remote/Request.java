@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.containers.provider.driver.TaskReport;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.node.login.LoginPlace.Screen;
@@ -21,6 +22,7 @@ import network.mycelium.node.login.LoginPlace.Screen;
 /// @param screen of a program on a terminal
 /// @param attach whether the container's own program gets what is typed
 /// @param machine what is to be done with the virtual machine that the container is, as `snapshot NAME`; empty: nothing
+/// @param status whether its status and usage are wanted, as a [TaskReport]. An older node sends an empty log
 public record Request(
         String container,
         List<String> command,
@@ -29,7 +31,8 @@ public record Request(
         boolean follow,
         Optional<Screen> screen,
         boolean attach,
-        List<String> machine) {
+        List<String> machine,
+        boolean status) {
     /// Of a machine, without changing anything.
     private static final List<String> ASKED = List.of("snapshots", "copy");
 
@@ -38,20 +41,24 @@ public record Request(
     static final int MOST = 0xffff;
 
     public static Request logs(String container, int tail, Optional<Instant> since, boolean follow) {
-        return new Request(container, List.of(), tail, since, follow, Optional.empty(), false, List.of());
+        return new Request(container, List.of(), tail, since, follow, Optional.empty(), false, List.of(), false);
     }
 
     public static Request exec(String container, List<String> command, Optional<Screen> screen) {
-        return new Request(container, command, -1, Optional.empty(), false, screen, false, List.of());
+        return new Request(container, command, -1, Optional.empty(), false, screen, false, List.of(), false);
     }
 
     public static Request attach(String container) {
-        return new Request(container, List.of(), 0, Optional.empty(), true, Optional.empty(), true, List.of());
+        return new Request(container, List.of(), 0, Optional.empty(), true, Optional.empty(), true, List.of(), false);
     }
 
     /// @param order its first word is that of the command, as `vm snapshot`
     public static Request machine(String deployment, List<String> order) {
-        return new Request(deployment, List.of(), 0, Optional.empty(), false, Optional.empty(), false, order);
+        return new Request(deployment, List.of(), 0, Optional.empty(), false, Optional.empty(), false, order, false);
+    }
+
+    public static Request status(String container) {
+        return new Request(container, List.of(), 0, Optional.empty(), false, Optional.empty(), false, List.of(), true);
     }
 
     /// Whether more is done than listened.
@@ -84,6 +91,9 @@ public record Request(
         if (!machine.isEmpty()) {
             fields.put("machine", machine);
         }
+        if (status) {
+            fields.put("status", true);
+        }
         screen.ifPresent(there -> {
             fields.put("terminal", there.type());
             fields.put("columns", there.columns());
@@ -110,7 +120,8 @@ public record Request(
                 follow,
                 screen(fields),
                 Boolean.TRUE.equals(fields.get("attach")),
-                fields.get("machine") instanceof List<?> order ? texts(order) : List.of());
+                fields.get("machine") instanceof List<?> order ? texts(order) : List.of(),
+                Boolean.TRUE.equals(fields.get("status")));
     }
 
     private static List<String> texts(List<?> words) {

@@ -18,7 +18,7 @@ public final class Window implements Consumer<Screen> {
     }
 
     /// Tells it of each change from now on, and of one before.
-    synchronized void follow(Consumer<Screen> there) {
+    public synchronized void follow(Consumer<Screen> there) {
         program = there;
         if (now != null) {
             there.accept(now);

@@ -17,12 +17,12 @@ import org.osgi.service.metatype.annotations.Designate;
         property = "mycelium.configuration=optional")
 @Designate(ocd = DeploymentConfig.class, factory = true)
 public final class DeployedContainer {
-    private final Deployments deployments;
+    private final LocalDeployments deployments;
     private final String instance;
 
     @Activate
     public DeployedContainer(
-            DeploymentConfig config, Map<String, Object> properties, @Reference Deployments deployments) {
+            DeploymentConfig config, Map<String, Object> properties, @Reference LocalDeployments deployments) {
         String pid = String.valueOf(properties.get(Constants.SERVICE_PID));
         this.deployments = deployments;
         this.instance = pid.substring(pid.indexOf('~') + 1);

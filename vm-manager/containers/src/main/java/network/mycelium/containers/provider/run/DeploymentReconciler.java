@@ -14,9 +14,10 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.secret.Handed;
+import network.mycelium.containers.provider.driver.Specs;
+import network.mycelium.containers.provider.driver.TaskLauncher;
+import network.mycelium.containers.provider.driver.WaitingException;
 import network.mycelium.containers.runtime.Container;
-import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.support.rate.Backoff;
 
 /// Reconciles one deployment on this node, on its own thread. During an update it runs two containers.
@@ -34,8 +35,8 @@ final class DeploymentReconciler {
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
 
     private final String instance;
-    private final Maker maker;
-    private final Replicas replicas;
+    private final TaskLauncher launcher;
+    private final PeerReplicas replicas;
     private final Runnable changed;
     private final Thread thread;
     private final List<Running> running = new CopyOnWriteArrayList<>();
@@ -62,12 +63,12 @@ final class DeploymentReconciler {
             String instance,
             String document,
             DeploymentReconciler before,
-            Maker maker,
-            Replicas replicas,
+            TaskLauncher launcher,
+            PeerReplicas replicas,
             Runnable changed) {
         this.instance = instance;
         this.wanted = document;
-        this.maker = maker;
+        this.launcher = launcher;
         this.replicas = replicas;
         this.changed = changed;
         this.drain = new ContainerDrain(running, changed);
@@ -174,7 +175,7 @@ final class DeploymentReconciler {
             }
             running.forEach(Running::close);
             running.clear();
-            maker.left(instance);
+            launcher.left(instance);
             synchronized (this) {
                 ended = true;
             }
@@ -202,7 +203,7 @@ final class DeploymentReconciler {
     /// What ran before this process began goes on.
     private void adopt() throws InterruptedException {
         try {
-            during(() -> maker.found(instance)).forEach(this::adopt);
+            during(() -> launcher.found(instance)).forEach(this::adopt);
         } catch (InterruptedException e) {
             throwIfEnding(e);
         } catch (Exception e) {
@@ -220,7 +221,7 @@ final class DeploymentReconciler {
         String document = container.labels().getOrDefault(Specs.DOCUMENT, "");
         try {
             Deployment deployment = Document.parse(document).deployment();
-            running.add(maker.adopt(container, deployment, this::given));
+            running.add(new Running(launcher.adopt(container, deployment, this::restartTask)));
             LOG.log(Level.INFO, "{0} runs on in {1}", instance, container.id());
         } catch (Exception e) {
             LOG.log(Level.WARNING, "{0} starts anew: {1}", instance, e.getMessage());
@@ -272,7 +273,7 @@ final class DeploymentReconciler {
             return Duration.ofNanos(left);
         }
         try {
-            if (!Replicas.isBeside(deployment)) {
+            if (!PeerReplicas.isBeside(deployment)) {
                 drain.withdraw(running, Duration.ZERO);
             }
             Running started = start(deployment, document);
@@ -283,7 +284,7 @@ final class DeploymentReconciler {
             // Something else is wanted.
             throwIfEnding(e);
             return Duration.ZERO;
-        } catch (StandsByException e) {
+        } catch (WaitingException e) {
             health = e.health(document);
             return STAND_BY;
         } catch (StateUnavailableException e) {
@@ -302,20 +303,21 @@ final class DeploymentReconciler {
     private Running start(Deployment deployment, String document) throws Exception {
         // One that was to end in a moment has the name that the new one gets.
         drain.endWithdrawn(each -> each.deployment().container().equals(deployment.container()));
-        int number = replicas.number(deployment);
+        var context = new ReplicaContext(deployment, document, replicas.number(deployment), this);
         try {
-            return maker.start(deployment, document, number, this::given, this::during);
+            return new Running(launcher.start(deployment, context));
         } catch (UnfitException e) {
             if (running.isEmpty()) {
                 throw e;
             }
             // There is room for one alone: the old one makes place.
             drain.withdraw(running, Duration.ZERO);
-            return maker.start(deployment, document, number, this::given, this::during);
+            return new Running(launcher.start(deployment, context));
         }
     }
 
-    private <T> T during(Callable<T> work) throws Exception {
+    /// Runs work that is interrupted if the deployment changes or ends.
+    <T> T during(Callable<T> work) throws Exception {
         synchronized (this) {
             if (ending) {
                 throw new InterruptedException();
@@ -333,19 +335,10 @@ final class DeploymentReconciler {
         }
     }
 
-    private void given(Handed.Change change) {
-        if (change == Handed.Change.TO_RESTART) {
-            LOG.log(Level.INFO, "{0} starts anew, for what it was given has changed", instance);
-            restart(false);
-            return;
-        }
-        for (Running each : running) {
-            try {
-                each.reload();
-            } catch (RuntimeFault e) {
-                LOG.log(Level.WARNING, "{0} is not told that its files changed: {1}", instance, e.getMessage());
-            }
-        }
+    /// Restarts the task at its driver's request, as after a change of its secrets.
+    void restartTask() {
+        LOG.log(Level.INFO, "Restarting {0}, because its configuration changed", instance);
+        restart(false);
     }
 
     private Duration failed(State state, Throwable e, String document) {

@@ -1,13 +1,11 @@
 package network.mycelium.containers.provider.run;
 
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Deployment.Given;
+import network.mycelium.containers.provider.directory.AnnouncedReplica;
+import network.mycelium.containers.provider.driver.RuntimeTask;
 import network.mycelium.containers.runtime.Container;
-import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.spores.service.Directory;
 import network.mycelium.spores.service.Health;
 import network.mycelium.spores.service.Registration;
@@ -18,13 +16,11 @@ final class Running implements AutoCloseable {
     /// The protocol by which other nodes reach it.
     static final String PROTOCOL = "/mycelium/tcp/1";
 
-    /// Characters of a label of DNS, at most.
-    private static final int MOST_NAME = 63;
+    
 
     private final Container container;
     private final int number;
-    private final InetAddress address;
-    private final CleanupStack ends;
+    private final RuntimeTask task;
 
     private volatile Deployment deployment;
     private Registration registration;
@@ -36,15 +32,11 @@ final class Running implements AutoCloseable {
     private int run = -1;
     private long runNanos;
 
-    /// @param number which replica it is, from 1
-    /// @param address on this node's bridge
-    /// @param ends what is given back when it is gone
-    Running(Container container, Deployment deployment, int number, InetAddress address, CleanupStack ends) {
-        this.container = container;
-        this.deployment = deployment;
-        this.number = number;
-        this.address = address;
-        this.ends = ends;
+    Running(RuntimeTask task) {
+        this.task = task;
+        this.container = task.container();
+        this.deployment = task.deployment();
+        this.number = task.number();
     }
 
     Container container() {
@@ -78,19 +70,10 @@ final class Running implements AutoCloseable {
         return withdrawn
                 ? Optional.empty()
                 : Optional.of(new LocalReplica(
-                        deployment, replicaName(deployment, number), number, address, serving, container.id()));
+                        deployment, deployment.replicaName(number), number, task.address(), serving, container.id()));
     }
 
-    /// What DNS and the container itself call it. Two revisions that serve side by side have replicas of different
-    /// names.
-    static String replicaName(Deployment deployment, int number) {
-        String end = switch (deployment.update().strategy()) {
-            case ROLLING -> "-" + number;
-            case BLUE_GREEN -> "-%d-r%d".formatted(number, deployment.revision());
-        };
-        String name = deployment.name();
-        return name.substring(0, Math.min(name.length(), MOST_NAME - end.length())) + end;
-    }
+    
 
     /// Tells all nodes whether it serves.
     ///
@@ -101,7 +84,7 @@ final class Running implements AutoCloseable {
         }
         if (registration == null) {
             registration = directory.register(
-                    new Service(deployment.key(), PROTOCOL, ToldReplica.attributes(deployment, number)));
+                    new Service(deployment.key(), PROTOCOL, AnnouncedReplica.attributes(deployment, number)));
         } else {
             registration.health(now ? Health.PASSING : Health.CRITICAL);
         }
@@ -129,18 +112,6 @@ final class Running implements AutoCloseable {
         return end - System.nanoTime();
     }
 
-    /// Tells the program that files were replaced which it was given, by the signals that its deployment names for
-    /// that.
-    void reload() throws RuntimeFault {
-        for (String signal : Stream.concat(deployment.config().stream(), deployment.secrets().stream())
-                .map(Given::signal)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .toList()) {
-            container.signal(signal);
-        }
-    }
-
     /// Has it end without delay.
     void kill() {
         long process = container.pid();
@@ -153,6 +124,6 @@ final class Running implements AutoCloseable {
     @Override
     public void close() {
         withdraw(System.nanoTime());
-        ends.close();
+        task.close();
     }
 }

@@ -31,7 +31,7 @@ final class Verdict {
         boolean failing = container.state() == Container.State.RUNNING && container.condition() == Condition.UNHEALTHY;
         boolean failed = ended || failing || container.restarts() >= RESTARTS;
         String problem =
-                container.restarts() >= RESTARTS ? Deployments.CRASH_LOOP + container.fault() : container.fault();
+                container.restarts() >= RESTARTS ? LocalDeployments.CRASH_LOOP + container.fault() : container.fault();
         return new Health(failed ? State.FAILED : State.STARTING, problem, document);
     }
 
@@ -50,9 +50,12 @@ final class Verdict {
         return running.container().state() == Container.State.ENDED && !isOver(running);
     }
 
-    /// Whether it ended for good though it should always run.
+    /// Whether it has exited and the node must start it again. The runtime restarts a failed container itself.
     static boolean isOver(Running running) {
+        Deployment deployment = running.deployment();
+        boolean retries = deployment.restart() == Restart.ON_FAILURE && !deployment.driver().isBuiltIn();
         return running.container().state() == Container.State.ENDED
-                && running.deployment().restart() == Restart.ALWAYS;
+                && (deployment.restart() == Restart.ALWAYS
+                        || (retries && running.container().exitCode() != 0));
     }
 }

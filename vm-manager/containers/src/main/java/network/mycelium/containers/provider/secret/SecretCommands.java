@@ -13,7 +13,6 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -38,7 +37,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// secret is never shown.
 @Component(service = CommandGroup.class)
 public final class SecretCommands implements CommandGroup {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final int RANDOM_BYTES = 32;
 
     // Only while the node is in a network.
@@ -106,7 +104,7 @@ public final class SecretCommands implements CommandGroup {
                 .argument("NAME", "The value to remove")
                 .example("old-value")
                 .runs(a -> {
-                    store().withdraw(kind, a.text("NAME"));
+                    new SecretService(store()).remove(SecretService.kind(kind), a.text("NAME"));
                     return told(kind, a.text("NAME"));
                 });
     }
@@ -144,16 +142,16 @@ public final class SecretCommands implements CommandGroup {
     private String set(String kind, Arguments arguments, PrintStream out) throws Exception {
         SealedStatements here = store();
         String name = arguments.text("NAME");
-        if (!NAME.matcher(name).matches()) {
-            throw new UsageException(
-                    "Invalid NAME \"%s\": expected 1 to 63 letters, digits, dots, hyphens and underscores."
-                            .formatted(name));
+        try {
+            SecretService.checkName(name);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage(), e);
         }
         var readers = new Readers(
                 arguments.get("--min-access", Access.class),
                 arguments.list("--roles", ""),
                 arguments.pairs("--labels"));
-        here.publish(kind, name, value(arguments, name, out), readers);
+        new SecretService(here).put(SecretService.kind(kind), name, value(arguments, name, out), readers);
         return told(kind, name);
     }
 

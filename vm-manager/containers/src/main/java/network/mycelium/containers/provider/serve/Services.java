@@ -27,9 +27,11 @@ import network.mycelium.containers.network.endpoint.Endpoints;
 import network.mycelium.containers.provider.ContainersConfig;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.directory.StableDirectory;
 import network.mycelium.containers.provider.machine.MachineEngine;
 import network.mycelium.containers.provider.machine.MachineNetwork;
-import network.mycelium.containers.provider.run.Deployments;
+import network.mycelium.containers.provider.run.LocalDeployments;
 import network.mycelium.containers.provider.run.LocalReplica;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
@@ -53,7 +55,7 @@ public final class Services {
     private record Served(Deployment deployment, ServiceView view) {}
 
     private final Engine engine;
-    private final Deployments deployments;
+    private final LocalDeployments deployments;
     private final Directory directory;
     private final Director director;
     private final Presence presence;
@@ -81,7 +83,7 @@ public final class Services {
     public Services(
             ContainersConfig config,
             @Reference Engine engine,
-            @Reference Deployments deployments,
+            @Reference LocalDeployments deployments,
             @Reference MachineEngine machines,
             @Reference StableDirectory directory,
             @Reference Director director,

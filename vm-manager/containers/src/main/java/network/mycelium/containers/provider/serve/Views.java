@@ -18,8 +18,8 @@ import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.directory.AnnouncedReplica;
 import network.mycelium.containers.provider.run.LocalReplica;
-import network.mycelium.containers.provider.run.ToldReplica;
 import network.mycelium.spores.service.Instance;
 
 /// Deployments as their addresses serve them.
@@ -60,7 +60,7 @@ final class Views {
                         deployment.endpoint().weight(replica.number()),
                         operations(deployment, replica.number())))
                 .forEach(replicas::add);
-        ToldReplica.of(deployment, told).stream()
+        AnnouncedReplica.of(deployment, told).stream()
                 .filter(other -> !other.node().equals(node))
                 .map(other -> elsewhere(deployment, other, loads))
                 .forEach(replicas::add);
@@ -79,7 +79,7 @@ final class Views {
                 replicas);
     }
 
-    private static Replica elsewhere(Deployment deployment, ToldReplica other, Map<String, Double> loads) {
+    private static Replica elsewhere(Deployment deployment, AnnouncedReplica other, Map<String, Double> loads) {
         return new Replica(
                 other.name(),
                 other.node(),

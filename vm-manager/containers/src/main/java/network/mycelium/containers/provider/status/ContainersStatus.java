@@ -6,7 +6,7 @@ import java.util.Map;
 import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.machine.Endophytes;
-import network.mycelium.containers.provider.run.Deployments;
+import network.mycelium.containers.provider.run.LocalDeployments;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Usage;
@@ -24,14 +24,14 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 public final class ContainersStatus implements StatusLine, HealthCheck, MetricSource {
     private final Engine engine;
-    private final Deployments deployments;
+    private final LocalDeployments deployments;
     private final Services services;
     private final Endophytes endophytes;
 
     @Activate
     public ContainersStatus(
             @Reference Engine engine,
-            @Reference Deployments deployments,
+            @Reference LocalDeployments deployments,
             @Reference Services services,
             @Reference Endophytes endophytes) {
         this.engine = engine;

@@ -22,7 +22,7 @@ import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.document.Document;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.node.command.Sizes;

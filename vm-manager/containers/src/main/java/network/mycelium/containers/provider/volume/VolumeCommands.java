@@ -25,7 +25,7 @@ import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.SealedStatements;

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
-import network.mycelium.containers.provider.serve.Directed;
+import network.mycelium.containers.provider.directive.Directed;
 
 /// The name of a volume on a node: `DEPLOYMENT_SOURCE`. Names of deployments have no underscore.
 record VolumeName(String instance, String source) {

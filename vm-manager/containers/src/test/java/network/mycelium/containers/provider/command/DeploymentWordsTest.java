@@ -16,6 +16,7 @@ import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.JsonText;
 import network.mycelium.node.command.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +25,26 @@ import org.junit.jupiter.api.io.TempDir;
 class DeploymentWordsTest {
     private static Arguments arguments(Path directory, String... words) {
         Command deploy =
-                DeploymentWords.declare(Command.named("deploy", "Deploy")).runs(DeploymentWords::fields);
+                DeploymentWords.declare(Command.named("deploy", "Deploy")).runs(DeploymentWordsTest::fields);
         return Arguments.parse(deploy, List.of(words), InputStream.nullInputStream(), directory);
     }
 
+    private static Map<String, Object> fields(Arguments arguments) throws IOException {
+        return DeploymentWords.fields(arguments, (_, text) -> JsonText.parse(text));
+    }
+
+    @Test
+    void a_file_is_one_object_and_may_name_its_schema(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("a.json"), "\uFEFF{\"$schema\": \"s\", \"name\": \"a\"}\r\n");
+        assertThat(fields(arguments(directory, "--file", "a.json"))).isEqualTo(Map.of("name", "a"));
+
+        Files.writeString(file, "[]");
+        assertThatThrownBy(() -> fields(arguments(directory, "--file", "a.json")))
+                .hasMessageContaining("a.json has no deployment");
+    }
+
     private static Deployment deployment(String... words) throws IOException {
-        return Document.of(DeploymentWords.fields(arguments(Path.of(""), words)))
+        return Document.of(fields(arguments(Path.of(""), words)))
                 .deployment();
     }
 
@@ -44,7 +59,7 @@ class DeploymentWordsTest {
 
     @Test
     void an_update_sends_no_defaults() throws IOException {
-        assertThat(DeploymentWords.fields(arguments(Path.of(""), "web", "--replicas", "2")))
+        assertThat(fields(arguments(Path.of(""), "web", "--replicas", "2")))
                 .isEqualTo(Map.of("name", "web", "replicas", 2L));
     }
 
@@ -60,7 +75,7 @@ class DeploymentWordsTest {
     @Test
     void files_are_relative_to_the_caller(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("init.yaml"), "#cloud-config");
-        assertThat(DeploymentWords.fields(arguments(directory, "--vm", "a", "--user-data", "init.yaml")))
+        assertThat(fields(arguments(directory, "--vm", "a", "--user-data", "init.yaml")))
                 .containsEntry("machine", Map.of("userData", "#cloud-config"));
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import network.mycelium.containers.provider.command.Places.Place;
+import network.mycelium.containers.provider.deploy.ReplicaLocator.Place;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.ssh.LocalContainers;

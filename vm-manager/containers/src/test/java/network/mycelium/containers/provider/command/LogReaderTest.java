@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.containers.provider.command.Places.Place;
+import network.mycelium.containers.provider.deploy.ReplicaLocator.Place;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.runtime.Container;

@@ -12,14 +12,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.secret.Handed;
+import network.mycelium.containers.provider.driver.CleanupStack;
+import network.mycelium.containers.provider.driver.RuntimeTask;
+import network.mycelium.containers.provider.driver.Specs;
+import network.mycelium.containers.provider.driver.TaskLauncher;
+import network.mycelium.containers.provider.driver.WaitingException;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.spores.service.Directory;
@@ -44,30 +48,28 @@ class DeploymentReconcilerTest {
     private volatile Exception refusal;
     private DeploymentReconciler web;
 
-    private final Maker maker = new Maker() {
+    private final TaskLauncher launcher = new TaskLauncher() {
         @Override
         public List<Container> found(String instance) {
             return found;
         }
 
         @Override
-        public Running start(
-                Deployment deployment, String document, int number, Consumer<Handed.Change> changed, Patience patience)
-                throws Exception {
+        public RuntimeTask start(Deployment deployment, TaskContext context) throws Exception {
             if (refusal != null) {
                 throw refusal;
             }
-            var container = new FakeContainer("web-" + deployment.revision(), Map.of(Specs.DOCUMENT, document));
+            var container = new FakeContainer("web-" + deployment.revision(), Map.of(Specs.DOCUMENT, context.document()));
             made.add(container);
-            return adopt(container, deployment, changed);
+            return adopt(container, deployment, context::restart);
         }
 
         @Override
-        public Running adopt(Container container, Deployment deployment, Consumer<Handed.Change> changed) {
+        public RuntimeTask adopt(Container container, Deployment deployment, Runnable restart) {
             var ends = new CleanupStack();
             ends.add(() -> happened.add("removed " + container.id()));
             ends.add(container::remove);
-            return new Running(container, deployment, 1, InetAddress.getLoopbackAddress(), ends);
+            return new RuntimeTask(container, deployment, 1, InetAddress.getLoopbackAddress(), ends);
         }
 
         @Override
@@ -104,8 +106,8 @@ class DeploymentReconcilerTest {
 
     private void begin(String document) {
         var directory = answering(Directory.class, given -> new Told((Service) given[0]));
-        var replicas = new Replicas(directory, answering(Director.class, given -> null), key -> List.of(), "this");
-        web = new DeploymentReconciler("web", document, null, maker, replicas, () -> {});
+        var replicas = new PeerReplicas(directory, answering(Director.class, given -> null), key -> List.of(), "this");
+        web = new DeploymentReconciler("web", document, null, launcher, replicas, () -> {});
         web.start();
     }
 
@@ -157,10 +159,10 @@ class DeploymentReconcilerTest {
 
     @Test
     void a_node_that_stands_by_is_well_and_takes_over_by_itself() throws InterruptedException {
-        refusal = new StandsByException(State.STARTING, "it has no copy yet");
+        refusal = new WaitingException(State.STARTING, "it has no copy yet");
         begin(WEB);
         await(() -> web.health().problem().contains("no copy yet"));
-        refusal = new StandsByException(State.HEALTHY, "");
+        refusal = new WaitingException(State.HEALTHY, "");
         await(() -> web.health().state() == State.HEALTHY);
         assertThat(web.running()).isEmpty();
         refusal = null;

@@ -1,11 +1,11 @@
 package network.mycelium.containers.provider.run;
 
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Map;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Usage;
 import network.mycelium.containers.runtime.log.LogQuery;
-import network.mycelium.containers.runtime.log.Logs;
 import network.mycelium.containers.runtime.session.Attached;
 import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
@@ -101,7 +101,7 @@ final class FakeContainer implements Container {
     }
 
     @Override
-    public Logs logs(LogQuery query) {
+    public InputStream logs(LogQuery query) {
         throw new UnsupportedOperationException();
     }
 

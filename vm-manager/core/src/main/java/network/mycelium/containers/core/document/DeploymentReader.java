@@ -11,6 +11,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Program;
 import network.mycelium.containers.core.Deployment.Restart;
 import network.mycelium.containers.core.Deployment.Security;
+import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.Endpoint;
 import network.mycelium.containers.core.Endpoint.Balance;
 import network.mycelium.containers.core.Endpoint.Failover;
@@ -58,6 +59,7 @@ final class DeploymentReader {
         if (name.length() + namespace.length() > 62) {
             throw fields.fault("name", "with its namespace this has more than 62 characters");
         }
+        Driver driver = DriverReader.read(fields);
         String image = fields.text("image", "", IMAGE, "a reference to an image, as nginx:1.27");
         if (image.isEmpty()) {
             throw fields.fault("image", "a deployment needs an image, as nginx:1.27");
@@ -97,7 +99,7 @@ final class DeploymentReader {
                 volumes,
                 FileReader.given(fields, "config", "/run/config/"),
                 FileReader.given(fields, "secrets", "/run/secrets/"),
-                HealthReader.read(fields, ports, machine.isPresent()),
+                driver.isBuiltIn() ? HealthReader.read(fields, ports, machine.isPresent()) : Optional.empty(),
                 fields.choice("restart", Restart.ALWAYS),
                 placement(fields.object("placement")),
                 update(fields.object("update")),
@@ -105,13 +107,14 @@ final class DeploymentReader {
                 access(fields.object("access")),
                 security(fields.object("security")),
                 machine,
+                driver,
                 fields.pairs("labels", MOST_ITEMS));
         fields.done();
         FileReader.checkTargets(fields, deployment);
         return deployment;
     }
 
-    private static String name(Fields fields, String field, String otherwise) {
+    static String name(Fields fields, String field, String otherwise) {
         return fields.text(field, otherwise, LABEL, A_LABEL);
     }
 

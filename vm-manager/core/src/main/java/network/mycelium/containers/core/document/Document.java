@@ -46,6 +46,13 @@ public final class Document {
     /// @throws FieldException if a field makes no sense, beginning with its path
     /// @throws IllegalArgumentException if it is no JSON
     public static Document parse(String json) {
+        return new Document(fieldsOf(json));
+    }
+
+    /// The fields of a whole or partial document, unchecked.
+    ///
+    /// @throws IllegalArgumentException if the text is too long or not a JSON object
+    public static Map<String, Object> fieldsOf(String json) {
         if (json.length() > 4 * MAX_BYTES) {
             throw new FieldException("", "A deployment has at most %d bytes".formatted(MAX_BYTES));
         }
@@ -54,7 +61,7 @@ public final class Document {
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         map.forEach((name, value) -> fields.put(name.toString(), value));
-        return new Document(fields);
+        return fields;
     }
 
     /// @param fields values as [JsonText] reads them

@@ -1,0 +1,29 @@
+package network.mycelium.containers;
+
+import java.util.List;
+import org.osgi.annotation.versioning.ProviderType;
+
+/// A deployment as this node saw it at one moment. Immutable.
+@ProviderType
+public interface DeploymentStatus {
+    /// `NAME` or `NAME.NAMESPACE`.
+    String name();
+
+    /// The specification in effect, in JSON. After a rollback it is the earlier one.
+    String document();
+
+    /// Increases with each change that replaces the replicas.
+    long revision();
+
+    /// The service's IP address.
+    String address();
+
+    /// How many replicas should run.
+    int desiredReplicas();
+
+    /// How many replicas receive connections, of any revision.
+    int readyReplicas();
+
+    /// Why replicas are missing or not ready; empty if there is no known reason.
+    List<String> problems();
+}

@@ -1,0 +1,271 @@
+package network.mycelium.containers.provider.deploy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Directive.Needs;
+import network.mycelium.component.Directive.Once;
+import network.mycelium.component.Directive.Preference;
+import network.mycelium.component.Directive.Rollout;
+import network.mycelium.component.Directive.Selector;
+import network.mycelium.component.Directive.Spread;
+import network.mycelium.component.Directive.State;
+import network.mycelium.component.Director;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Placement;
+import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.Update;
+import network.mycelium.containers.core.Update.Strategy;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.directive.Directed;
+
+/// Deployments as what is signed for the whole network. Safe from any thread.
+public final class DeploymentDirectives {
+    private static final Duration FOREVER = Duration.ofDays(100 * 365);
+    private static final String DEVICE = "gpu";
+    private static final int PAIR = 2;
+    /// Of a member that has the data: less than what people prefer without saying how much.
+    private static final int NEAR = 30;
+
+    private static final int MOST_PREFERENCES = 64;
+
+    private final ServiceAddresses addresses;
+    private final Director director;
+    private final Function<Deployment, List<String>> near;
+
+    /// For what reads no content of the network.
+    public DeploymentDirectives(ServiceAddresses addresses, Director director) {
+        this(addresses, director, deployment -> List.of());
+    }
+
+    /// @param near peer ids of the members that have what a deployment reads
+    public DeploymentDirectives(ServiceAddresses addresses, Director director, Function<Deployment, List<String>> near) {
+        this.near = near;
+        this.addresses = addresses;
+        this.director = director;
+    }
+
+    /// What is deployed, by the instances' names, in their order.
+    public Map<String, Directive> all() {
+        Map<String, Directive> all = new TreeMap<>();
+        director.directives().stream()
+                .filter(each -> Directed.document(each).isPresent())
+                .forEach(each -> all.put(each.instance(), each));
+        return all;
+    }
+
+    /// @throws IllegalArgumentException if nothing is deployed under that name, with what is
+    public Directive named(String instance) {
+        Map<String, Directive> all = all();
+        return Optional.ofNullable(all.get(instance))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        all.isEmpty()
+                                ? "Nothing is deployed yet. Start with `container deploy --image nginx`."
+                                : "There is no deployment %s; there are: %s."
+                                        .formatted(instance, String.join(", ", all.keySet()))));
+    }
+
+    /// Whether a deployment of that name runs the same image already.
+    boolean isDeployed(Deployment deployment) {
+        Directive before = all().get(deployment.instance());
+        return before != null && standing(before).deployment().image().equals(deployment.image());
+    }
+
+    /// The document of a VM.
+    ///
+    /// @throws IllegalArgumentException if no VM is deployed under that name
+    public Document machine(String instance) {
+        Document document = standing(named(instance));
+        if (document.deployment().machine().isEmpty()) {
+            throw new IllegalArgumentException("%s is not a VM. See `vm list`.".formatted(instance));
+        }
+        return document;
+    }
+
+    /// As it was signed last.
+    public static Document document(Directive directive) {
+        return Document.parse(Directed.document(directive).orElseThrow());
+    }
+
+    /// By which its containers run: after a change that failed, what was there before it.
+    public Document standing(Directive directive) {
+        return Document.parse(settings(directive).get(Directed.setting(directive.instance())));
+    }
+
+    private Map<String, String> settings(Directive directive) {
+        return back(director, directive).isPresent()
+                ? directive.rollout().orElseThrow().before()
+                : directive.settings();
+    }
+
+    /// Why all nodes went back from it; empty if they did not.
+    static Optional<String> back(Director director, Directive directive) {
+        if (directive.rollout().isEmpty()) {
+            return Optional.empty();
+        }
+        int failures = directive.rollout().get().failures();
+        String number = Long.toString(directive.sequence());
+        return director.nodes().stream()
+                .flatMap(node -> node.components().stream())
+                .filter(running -> running.component().equals(directive.key())
+                        && running.version().equals(number)
+                        && (running.state().equals("HALTED")
+                                || failures == 0 && running.state().equals("REJECTED")))
+                .map(Director.Running::problem)
+                .findFirst();
+    }
+
+    /// What is deployed under that name now, with some fields changed; with its address, and a new revision if
+    /// containers change by that.
+    public Document changed(Map<String, Object> fields, boolean whole) {
+        String instance = instance(fields);
+        Optional<Document> before = Optional.ofNullable(all().get(instance)).map(this::standing);
+        Deployment old = before.map(Document::deployment).orElse(null);
+        Document wanted = Document.of(
+                before.isEmpty() || whole ? fields : merged(before.get().fields(), fields));
+        wanted = wanted.with("address", old == null ? address(wanted.deployment()) : old.address())
+                .with("uid", old == null ? uid() : old.uid())
+                .with("revision", old == null ? 1 : old.revision());
+        return old == null || wanted.deployment().container().equals(old.container())
+                ? wanted
+                : wanted.with(
+                        "revision", document(all().get(instance)).deployment().revision() + 1);
+    }
+
+    /// The name of what the fields of a document deploy.
+    public static String instance(Map<String, Object> fields) {
+        return Deployment.instance(
+                String.valueOf(fields.get("name")),
+                String.valueOf(fields.getOrDefault("namespace", Deployment.DEFAULT_NAMESPACE)));
+    }
+
+    /// The key of its directive.
+    public static String key(String instance) {
+        return Directed.COMPONENT + "/" + instance;
+    }
+
+    private static String uid() {
+        return UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    /// The same containers in another number.
+    ///
+    /// @param replicas a number, or `all`
+    /// @throws IllegalStateException while they are being changed, with what to do
+    public Directive scaled(String instance, Object replicas) {
+        Directive before = named(instance);
+        String course = before.rollout().isPresent() ? director.course(before) : "";
+        if (!course.isEmpty() && back(director, before).isEmpty()) {
+            throw new IllegalStateException(
+                    "%s has a rollout in progress: %s%nScale it afterwards, or cancel it with `network rollback %s`."
+                            .formatted(instance, course, before.key()));
+        }
+        return directive(standing(before).with("replicas", replicas));
+    }
+
+    /// What has parts keeps those that are not said again.
+    private static Map<String, Object> merged(Map<String, Object> before, Map<String, Object> changes) {
+        Map<String, Object> merged = new LinkedHashMap<>(before);
+        changes.forEach((name, value) -> {
+            if (value instanceof Map<?, ?> parts && merged.get(name) instanceof Map<?, ?> old) {
+                Map<Object, Object> all = new LinkedHashMap<>(old);
+                all.putAll(parts);
+                merged.put(name, all);
+            } else {
+                merged.put(name, value);
+            }
+        });
+        return merged;
+    }
+
+    private String address(Deployment deployment) {
+        List<String> taken = all().values().stream()
+                .map(each -> document(each).deployment().address())
+                .toList();
+        return addresses.choose(deployment.key(), taken);
+    }
+
+    /// What is to be signed for it. If containers change that run now, they do so in waves.
+    public Directive directive(Document document) {
+        Deployment deployment = document.deployment();
+        Placement placement = deployment.placement();
+        Directive before = all().get(deployment.instance());
+        int gpus = (int) deployment.resources().devices().stream()
+                .filter(device -> device.startsWith(DEVICE))
+                .count();
+        return new Directive(
+                        Directed.COMPONENT,
+                        "",
+                        new Selector(placement.roles(), placement.labels()),
+                        places(deployment),
+                        deployment.serviceClass().priority(),
+                        before == null ? Optional.empty() : rollout(deployment, before),
+                        Instant.now().plus(FOREVER),
+                        0,
+                        Instant.EPOCH,
+                        List.of(),
+                        Map.of(Directed.setting(deployment.instance()), document.text()),
+                        // The nodes of a VM take its fences themselves.
+                        deployment.singleton() && !deployment.hasOwnFence() ? Once.FENCED : Once.NO)
+                .of(
+                        deployment.instance(),
+                        new Needs(
+                                deployment.resources().memoryMiB(),
+                                deployment.resources().processors(),
+                                gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
+                        new Spread(placement.spread(), placement.most()),
+                        preferences(deployment))
+                .with(State.of(state(deployment)));
+    }
+
+    private static State.Kind state(Deployment deployment) {
+        if (deployment.hasCopy()) {
+            return State.Kind.REPLICATED;
+        }
+        return deployment.machine().isPresent() || deployment.hasLocalVolume()
+                ? State.Kind.PER_REPLICA
+                : State.Kind.NONE;
+    }
+
+    private List<Preference> preferences(Deployment deployment) {
+        return Stream.concat(
+                        deployment.placement().prefer().stream()
+                                .map(each -> new Preference(each.members(), each.weight())),
+                        near.apply(deployment).stream().map(member -> new Preference(member, NEAR)))
+                .limit(MOST_PREFERENCES)
+                .toList();
+    }
+
+    private static int places(Deployment deployment) {
+        if (deployment.replicas() == Deployment.EVERYWHERE) {
+            return Directive.ALL;
+        }
+        return deployment.hasCopy() ? PAIR * deployment.replicas() : deployment.replicas();
+    }
+
+    private Optional<Rollout> rollout(Deployment deployment, Directive before) {
+        boolean same = standing(before).deployment().container().equals(deployment.container());
+        if (same || before.count() == 0 || deployment.replicas() == 0 || deployment.singleton()) {
+            return Optional.empty();
+        }
+        Update update = deployment.update();
+        // Beside the old ones all new ones may begin at once: nobody is sent there before all of them serve.
+        return Optional.of(
+                update.strategy() == Strategy.BLUE_GREEN
+                        ? Rollout.ofSettings(settings(before), 0, 100, update.windowSeconds(), update.failures())
+                        : Rollout.ofSettings(
+                                settings(before),
+                                update.canaries(),
+                                update.wavePercent(),
+                                update.windowSeconds(),
+                                update.failures()));
+    }
+}

@@ -1,0 +1,144 @@
+package network.mycelium.containers.provider.deploy;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.run.LocalDeployments;
+import network.mycelium.containers.provider.serve.Services;
+import network.mycelium.containers.runtime.Container;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/// On which nodes the containers of a deployment are. Safe from any thread.
+@Component(service = ReplicaLocator.class)
+public final class ReplicaLocator {
+    private final Supplier<List<ServiceView>> services;
+    private final Director director;
+    private final Function<String, Optional<Place>> here;
+
+    @Activate
+    public ReplicaLocator(
+            @Reference Services services,
+            @Reference Director director,
+            @Reference LocalDeployments deployments,
+            @Reference Engine engine) {
+        this(
+                services::all,
+                director,
+                name -> deployments.find(name).map(Container::id).map(id -> new Place(id, engine.node(), id)));
+    }
+
+    /// @param here containers of this node, also by their own names
+    ReplicaLocator(Supplier<List<ServiceView>> services, Director director, Function<String, Optional<Place>> here) {
+        this.services = services;
+        this.director = director;
+        this.here = here;
+    }
+
+    /// @param name of the replica
+    /// @param node its peer id
+    /// @param container what that node knows it by
+    public record Place(String name, String node, String container) {}
+
+    /// By the instances' names.
+    public Collection<String> deployments() {
+        return services.get().stream().map(ReplicaLocator::instance).toList();
+    }
+
+    private static String instance(ServiceView view) {
+        return Deployment.instance(view.name(), view.namespace());
+    }
+
+    /// Those that serve first. One that never did is told by no node, and its log tells why: it is where it should run.
+    ///
+    /// @param words `DEPLOYMENT`, or `DEPLOYMENT/REPLICA` with a replica's name or number, or its node's name; or a
+    ///     container of this node
+    /// @return at least one
+    /// @throws IllegalArgumentException if there is none, with what there is
+    public List<Place> of(String words) {
+        return now(words).filter(chosen -> !chosen.isEmpty()).orElseThrow(() -> missing(words));
+    }
+
+    /// The error for a selector that matches no replica.
+    public IllegalArgumentException missing(String selector) {
+        String[] parts = selector.split("/", 2);
+        if (now(selector).isEmpty()) {
+            return new IllegalArgumentException(
+                    "There is no deployment %s. See `container services`.".formatted(parts[0]));
+        }
+        List<String> names =
+                now(parts[0]).orElse(List.of()).stream().map(Place::name).toList();
+        return new IllegalArgumentException(
+                names.isEmpty() || parts.length == 1
+                        ? "%s has no running replica. See `container services %s`.".formatted(parts[0], parts[0])
+                        : "%s has no replica %s; there are: %s.".formatted(parts[0], parts[1], String.join(", ", names)));
+    }
+
+    /// What people call a node; its peer id if it is not known.
+    public String name(String peer) {
+        return director.nodes().stream()
+                .filter(node -> node.peer().equals(peer))
+                .map(Director.NodeReport::name)
+                .findFirst()
+                .orElse(peer);
+    }
+
+    /// As [#of], for somebody who looks again and again.
+    ///
+    /// @return those that there are now, perhaps none; empty if nobody wants any
+    public Optional<List<Place>> now(String words) {
+        String[] parts = words.split("/", 2);
+        return services.get().stream()
+                .filter(each -> instance(each).equals(parts[0]) || each.key().equals(parts[0]))
+                .findFirst()
+                .map(view -> chosen(view, parts))
+                .or(() -> here.apply(words).map(List::of));
+    }
+
+    private List<Place> chosen(ServiceView view, String... parts) {
+        Map<String, String> nodes = new HashMap<>();
+        director.nodes().forEach(node -> nodes.put(node.peer(), node.name()));
+        return all(view, nodes).stream()
+                .filter(place -> parts.length == 1
+                        || place.name().equals(parts[1])
+                        // Behind its number a replica of a blue-green deployment has its revision.
+                        || place.name().replaceFirst("-r[0-9]+$", "").endsWith("-" + parts[1])
+                        || parts[1].equals(nodes.get(place.node())))
+                .toList();
+    }
+
+    private List<Place> all(ServiceView view, Map<String, String> nodes) {
+        String instance = instance(view);
+        List<Place> all = new ArrayList<>(view.replicas().stream()
+                .sorted(Comparator.comparing((Replica replica) -> !replica.serving()))
+                .map(replica -> new Place(replica.name(), replica.node(), instance))
+                .toList());
+        director.directives().stream()
+                .filter(directive -> directive.key().equals("containers/" + instance))
+                // A VM's standby has neither log nor console.
+                .filter(directive -> all.isEmpty() || !isMachine(directive))
+                .flatMap((Directive directive) -> director.placement(directive).stream())
+                .filter(node -> all.stream().noneMatch(place -> place.node().equals(node)))
+                .forEach(node -> all.add(new Place(instance + "@" + nodes.getOrDefault(node, node), node, instance)));
+        return all;
+    }
+
+    private static boolean isMachine(Directive directive) {
+        return Directed.document(directive).isPresent()
+                && DeploymentDirectives.document(directive).deployment().machine().isPresent();
+    }
+}

@@ -1,0 +1,32 @@
+package network.mycelium.containers.provider.deploy;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
+
+/// Why the replicas of a deployment are missing or not ready.
+public final class ReportedProblems {
+    private ReportedProblems() {}
+
+    /// What the nodes report about a deployment, and why replicas have no node.
+    public static List<String> of(Director director, Directive directive, List<NodeReport> nodes) {
+        return Stream.concat(
+                        nodes.stream().flatMap(node -> on(node, directive).map(why -> node.name() + ": " + why)),
+                        director.shortfall(directive).stream())
+                .distinct()
+                .toList();
+    }
+
+    /// What one node reports. Reports about the rollout of an earlier directive are omitted.
+    public static Stream<String> on(NodeReport node, Directive directive) {
+        return node.components().stream()
+                .filter(running -> running.component().equals(directive.key())
+                        && !running.problem().isEmpty())
+                .filter(running -> !Set.of("REJECTED", "HALTED").contains(running.state())
+                        || running.version().equals(Long.toString(directive.sequence())))
+                .map(Director.Running::problem);
+    }
+}

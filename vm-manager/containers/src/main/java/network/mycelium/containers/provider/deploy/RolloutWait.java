@@ -1,0 +1,103 @@
+package network.mycelium.containers.provider.deploy;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.run.LocalDeployments;
+
+/// Waits until a deployment serves, and tells how far it is.
+///
+/// @param progress receives each new state
+/// @param nanos a clock, as [System#nanoTime]
+public record RolloutWait(
+        Director director, Function<Deployment, Optional<ServiceView>> services, Consumer<String> progress, LongSupplier nanos) {
+    private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long TELL = TimeUnit.SECONDS.toNanos(2);
+    /// By then reports are about the new directive, and a missing node is no passing state.
+    private static final long SETTLED = TimeUnit.SECONDS.toNanos(10);
+
+    /// @throws IllegalStateException if it does not in time, with what each node says
+    public void until(Deployment deployment, Directive directive, int seconds) throws InterruptedException {
+        long begun = nanos.getAsLong();
+        long placed = begun;
+        String said = "";
+        while (true) {
+            long serving = serving(deployment);
+            int wanted = wanted(deployment);
+            if (serving >= wanted && wanted > 0) {
+                return;
+            }
+            throwIfBack(deployment, directive);
+            long now = nanos.getAsLong();
+            String problems = String.join("; ", ReportedProblems.of(director, directive, director.nodes()));
+            if (now - begun > SETTLED && directive.rollout().isEmpty() && problems.contains(LocalDeployments.CRASH_LOOP)) {
+                throw new IllegalStateException(
+                        "%s is in a crash loop. %s%nThe node keeps restarting it. See `container logs %s`."
+                                .formatted(deployment.instance(), problems, deployment.instance()));
+            }
+            if (director.shortfall(directive).isEmpty()
+                    || serving < Math.min(wanted, director.placement(directive).size())) {
+                placed = now;
+            } else if (now - placed > SETTLED) {
+                throw new IllegalStateException(
+                        "%d of %d replicas are ready. %s%nThe others start when a node can run them."
+                                .formatted(serving, wanted, problems));
+            }
+            if (now - begun > TimeUnit.SECONDS.toNanos(seconds)) {
+                throw new IllegalStateException(
+                        "Timed out after %d s: %d of %d replicas are ready. %s%nThe rollout continues. See `container services %s`."
+                                .formatted(seconds, serving, wanted, problems, deployment.instance()));
+            }
+            if ( now - begun > TELL) {
+                said = tell(said, "%d of %d replicas are ready. %s".formatted(serving, wanted, problems));
+            }
+            LockSupport.parkNanos(LOOK);
+            if (Thread.interrupted()) {
+                throw new InterruptedException("The wait was interrupted. The rollout continues.");
+            }
+        }
+    }
+
+    /// What is new.
+    private String tell(String before, String now) {
+        if (!now.equals(before)) {
+            progress.accept(now.stripTrailing());
+        }
+        return now;
+    }
+
+    private void throwIfBack(Deployment deployment, Directive directive) {
+        DeploymentDirectives.back(director, directive).ifPresent(why -> {
+            throw new IllegalStateException(
+                    "%s was rolled back, because the update failed: %s%nSee `container logs %s`."
+                            .formatted(deployment.instance(), why, deployment.instance()));
+        });
+    }
+
+    private long serving(Deployment deployment) {
+        return services.apply(deployment).stream()
+                .flatMap(view -> view.replicas().stream())
+                .filter(replica -> replica.serving() && replica.revision() >= deployment.revision())
+                .map(Replica::node)
+                .distinct()
+                .count();
+    }
+
+    private int wanted(Deployment deployment) {
+        return deployment.replicas() == Deployment.EVERYWHERE
+                ? director.directives().stream()
+                        .filter(each -> each.key().equals("containers/" + deployment.instance()))
+                        .findFirst()
+                        .map((Directive each) -> director.placement(each).size())
+                        .orElse(1)
+                : deployment.replicas();
+    }
+}

@@ -1,0 +1,66 @@
+package network.mycelium.containers.provider.deploy;
+
+import java.util.List;
+import java.util.Optional;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.Candidate;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.InstanceStates.Located;
+import network.mycelium.component.state.InstanceStates.Role;
+import network.mycelium.component.state.StateCopy.Use;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.core.Volume.Kind;
+
+/// Checks a change of a volume between `local` and `network`. Only the node that runs the deployment has the current
+/// data under both kinds. Any other node would start empty, or from an old copy.
+record VolumeChanges(Director director, InstanceStates states) {
+    /// @param directive what would be signed for `wanted`
+    /// @throws IllegalArgumentException if a volume would lose its data
+    void check(Deployment wanted, Optional<Deployment> before, Directive directive) {
+        for (Volume volume : wanted.volumes()) {
+            if (changesKind(wanted.instance(), volume, before) && !staysOnItsNode(directive)) {
+                throw new IllegalArgumentException(("The volume %s_%s cannot become a %s volume now, because %1$s would"
+                                + " start without its data. Change the kind while %1$s runs on a node that is not in"
+                                + " maintenance, and change nothing else. Another source starts an empty volume.")
+                        .formatted(
+                                wanted.instance(), volume.source(), volume.kind() == Kind.LOCAL ? "local" : "network"));
+            }
+        }
+    }
+
+    private boolean changesKind(String instance, Volume volume, Optional<Deployment> before) {
+        boolean isSame = before.stream()
+                .flatMap(one -> one.volumes().stream())
+                .anyMatch(one -> one.source().equals(volume.source()) && one.kind() == volume.kind());
+        if (isSame || (volume.kind() != Kind.LOCAL && volume.kind() != Kind.NETWORK)) {
+            return false;
+        }
+        List<Located> copies = states.copies().stream()
+                .filter(one -> one.copy().name().equals(instance + "_" + volume.source()))
+                .toList();
+        if (volume.kind() == Kind.LOCAL) {
+            return copies.stream().anyMatch(one -> one.copy().use() == Use.CACHE)
+                    && copies.stream().noneMatch(one -> one.copy().use() == Use.PRIMARY);
+        }
+        // The working copy that an older version left of a network volume looks local, but has no binding.
+        return copies.stream().anyMatch(one -> one.role() == Role.CURRENT)
+                && !states.bindings(DeploymentDirectives.key(instance)).isEmpty();
+    }
+
+    private boolean staysOnItsNode(Directive directive) {
+        List<String> serving = director.nodes().stream()
+                .filter(node -> node.alive()
+                        && node.components().stream()
+                                .anyMatch(one -> one.component().equals(directive.key())
+                                        && one.state().equals("ACTIVE")))
+                .map(Director.NodeReport::peer)
+                .toList();
+        return serving.size() == 1
+                && director.explain(directive).stream()
+                        .filter(Candidate::chosen)
+                        .map(Candidate::peer)
+                        .anyMatch(serving::contains);
+    }
+}

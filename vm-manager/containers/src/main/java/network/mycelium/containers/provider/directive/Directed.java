@@ -1,0 +1,70 @@
+package network.mycelium.containers.provider.directive;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.document.Document;
+
+/// Deployments that directives carry. What was read is kept as long as it is directed. For one thread.
+public final class Directed {
+    /// The component whose instances deployments are.
+    public static final String COMPONENT = "containers";
+
+    private static final Logger LOG = System.getLogger(Directed.class.getName());
+    private static final String PID = "network.mycelium.containers.deployment~";
+    private static final String KEY = "/document";
+
+    private Map<String, Optional<Deployment>> read = new HashMap<>();
+
+    /// The setting that has a deployment's document.
+    public static String setting(String instance) {
+        return PID + instance + KEY;
+    }
+
+    /// What a directive deploys; empty if it is not about a deployment, or takes one away.
+    public static Optional<String> document(Directive directive) {
+        return directive.component().equals(COMPONENT) && !directive.instance().isEmpty()
+                ? Optional.ofNullable(directive.settings().get(setting(directive.instance())))
+                : Optional.empty();
+    }
+
+    /// What the network wants to run under that name, wherever; empty if nothing.
+    public static Optional<Deployment> named(Director director, String instance) {
+        return director.directives().stream()
+                .filter(each -> each.key().equals(COMPONENT + "/" + instance) && each.count() != 0)
+                .flatMap(each -> document(each).stream())
+                .map(text -> Document.parse(text).deployment())
+                .findFirst();
+    }
+
+    /// What cannot be read is left out, and told once.
+    public Map<Directive, Deployment> all(Collection<Directive> directives) {
+        Map<String, Optional<Deployment>> now = new HashMap<>();
+        Map<Directive, Deployment> all = new LinkedHashMap<>();
+        for (Directive directive : directives) {
+            document(directive).ifPresent(text -> {
+                Optional<Deployment> deployment = read.containsKey(text) ? read.get(text) : parse(directive, text);
+                now.put(text, deployment);
+                deployment.ifPresent(each -> all.put(directive, each));
+            });
+        }
+        read = now;
+        return all;
+    }
+
+    private static Optional<Deployment> parse(Directive directive, String text) {
+        try {
+            return Optional.of(Document.parse(text).deployment());
+        } catch (IllegalArgumentException e) {
+            LOG.log(Level.WARNING, "{0} is not served: {1}", directive.key(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

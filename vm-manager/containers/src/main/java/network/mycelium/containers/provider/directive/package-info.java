@@ -1,0 +1,2 @@
+/// Reads the deployments that directives carry.
+package network.mycelium.containers.provider.directive;

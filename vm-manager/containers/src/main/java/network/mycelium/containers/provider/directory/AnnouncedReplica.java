@@ -1,0 +1,61 @@
+package network.mycelium.containers.provider.directory;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.spores.service.Instance;
+
+/// A container that serves, as its node tells all others.
+///
+/// @param node its peer id
+/// @param name as `nginx-2`
+/// @param number which replica it is, from 1; 0 if that is not told
+/// @param revision of the deployment that it was made from; 0 if that is not told
+public record AnnouncedReplica(String node, String name, int number, long revision) {
+    private static final String NAME = "replica";
+    private static final String NUMBER = "number";
+    private static final String REVISION = "revision";
+    private static final String UID = "uid";
+
+    /// What is told, as attributes of the service.
+    public static Map<String, String> attributes(Deployment deployment, int number) {
+        Map<String, String> attributes = new HashMap<>();
+        attributes.put(NAME, deployment.replicaName(number));
+        attributes.put(NUMBER, Integer.toString(number));
+        attributes.put(REVISION, Long.toString(deployment.revision()));
+        if (!deployment.uid().isEmpty()) {
+            attributes.put(UID, deployment.uid());
+        }
+        return attributes;
+    }
+
+    /// Those of a deployment. What is told still of one that had its name before does not count.
+    ///
+    /// @param found what the directory has under its key
+    public static List<AnnouncedReplica> of(Deployment deployment, List<Instance> found) {
+        return found.stream()
+                // Nodes of versions before this one tell none.
+                .filter(one -> one.service()
+                        .attributes()
+                        .getOrDefault(UID, deployment.uid())
+                        .equals(deployment.uid()))
+                .map(one -> read(deployment, one))
+                .toList();
+    }
+
+    private static AnnouncedReplica read(Deployment deployment, Instance one) {
+        Map<String, String> attributes = one.service().attributes();
+        return new AnnouncedReplica(
+                one.node().toString(),
+                attributes.getOrDefault(NAME, deployment.name()),
+                (int) number(attributes, NUMBER, 9),
+                number(attributes, REVISION, 18));
+    }
+
+    /// Others are not believed to write numbers.
+    private static long number(Map<String, String> attributes, String name, int digits) {
+        String text = attributes.getOrDefault(name, "");
+        return text.matches("\\d{1,%d}".formatted(digits)) ? Long.parseLong(text) : 0;
+    }
+}

@@ -1,0 +1,209 @@
+package network.mycelium.containers.provider.driver;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.component.fence.Fencing;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Driver;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.driver.TaskContext;
+import network.mycelium.containers.driver.TaskDriver;
+import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Unpacked;
+import network.mycelium.containers.images.model.Platform;
+import network.mycelium.containers.network.bridge.Attachment;
+import network.mycelium.containers.network.dns.DnsSettings;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.secret.GivenValues;
+import network.mycelium.containers.provider.secret.Handed;
+import network.mycelium.containers.provider.volume.ElsewhereException;
+import network.mycelium.containers.provider.volume.Held;
+import network.mycelium.containers.provider.volume.PinnedVolumes;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.containers.runtime.spec.ContainerSpec;
+import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.node.resources.Resources;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/// Runs a replica as an OCI container. It acquires capacity, image, volumes, secrets and network in that order, and
+/// releases them if a later step fails. Thread-safe.
+@Component(service = {TaskDriver.class, ContainerDriver.class})
+public final class ContainerDriver implements RuntimeDriver {
+    private static final Logger LOG = System.getLogger(ContainerDriver.class.getName());
+    private static final int DNS = 53;
+
+    private final Engine engine;
+    private final Claims claims;
+    private final PinnedVolumes volumes;
+    private final GivenValues values;
+
+    @Activate
+    public ContainerDriver(
+            @Reference Engine engine,
+            @Reference Resources resources,
+            @Reference Fencing fencing,
+            @Reference PinnedVolumes volumes,
+            @Reference GivenValues values) {
+        this.engine = engine;
+        this.claims = new Claims(resources, fencing);
+        this.volumes = volumes;
+        this.values = values;
+    }
+
+    @Override
+    public String name() {
+        return Driver.CONTAINER;
+    }
+
+    @Override
+    public RuntimeTask start(TaskContext context) throws Exception {
+        String document = context.document();
+        Deployment deployment = Document.parse(document).deployment();
+        int number = context.replica();
+        var changed = new GivenChanges(deployment, context::restart);
+        Engine.Parts parts = context.interruptibly(engine::parts);
+        var ends = new CleanupStack();
+        boolean done = false;
+        try {
+            claims.reserve(deployment, ends);
+            Image image = context.interruptibly(() -> image(deployment));
+            Unpacked unpacked = ends.add(context.interruptibly(() -> engine.images().unpack(image)));
+            String id = Specs.id(deployment, number);
+            Held held = ends.add(context.interruptibly(() -> hold(deployment, unpacked.layers())));
+            Handed handed = ends.add(values.hand(deployment, id, changed));
+            Attachment place = ends.add(parts.network().attach(id));
+            List<Mount> mounts = new ArrayList<>(held.mounts());
+            mounts.addAll(handed.mounts());
+            mounts.addAll(names(deployment, number, id, place, ends));
+            Container container = start(
+                    parts,
+                    Specs.of(
+                            deployment,
+                            document,
+                            image.config(),
+                            unpacked.layers(),
+                            new Specs.Surroundings(
+                                    number,
+                                    place.address(),
+                                    engine.node(),
+                                    place.namespace(),
+                                    handed.environment(),
+                                    mounts,
+                                    claims.fenceFile(deployment))));
+            ends.add(container::remove);
+            changed.signal(container);
+            done = true;
+            return new RuntimeTask(container, deployment, number, place.address(), ends);
+        } finally {
+            if (!done) {
+                ends.close();
+            }
+        }
+    }
+
+    private Image image(Deployment deployment) throws IOException {
+        var reference = network.mycelium.containers.images.model.Reference.parse(deployment.image());
+        return engine.images().find(reference, Platform.here());
+    }
+
+    private Held hold(Deployment deployment, List<Path> layers) throws IOException, UnfitException {
+        try {
+            return volumes.hold(deployment, layers);
+        } catch (ElsewhereException e) {
+            throw new UnfitException(e.getMessage(), e);
+        }
+    }
+
+    /// Where it does not start, the machine may be to blame, and another node is better.
+    private Container start(Engine.Parts parts, ContainerSpec spec) throws RuntimeFault, UnfitException {
+        try {
+            Container container = parts.runtime().start(spec);
+            engine.runtimeProbe().shown();
+            return container;
+        } catch (RuntimeFault e) {
+            String unfit = engine.runtimeProbe().ask().orElseThrow(() -> e);
+            throw new UnfitException(unfit, e);
+        }
+    }
+
+    @Override
+    public RuntimeTask adopt(Container container, Deployment deployment, Runnable restart) throws Exception {
+        var changed = new GivenChanges(deployment, restart);
+        changed.signal(container);
+        Engine.Parts parts = engine.parts();
+        var ends = new CleanupStack();
+        ends.add(container::remove);
+        boolean done = false;
+        try {
+            Attachment place = parts.network().attachments().get(container.id());
+            if (place == null) {
+                throw new IOException(container.id() + " has no network any more");
+            }
+            ends.add(place);
+            engine.adopted(container.id()).ifPresent(ends::add);
+            if (container.state() == Container.State.ENDED) {
+                throw new IOException(container.id() + " ended with the node's process");
+            }
+            ends.add(volumes.adopt(deployment));
+            ends.add(values.hand(deployment, container.id(), changed));
+            try {
+                claims.reserve(deployment, ends);
+            } catch (UnfitException e) {
+                // It runs already: nothing is won by stopping it for the books.
+                LOG.log(Level.WARNING, "{0} runs on: {1}", container.id(), e.getMessage());
+            }
+            // Removed last of all it would hold on to what is closed before: the program ends first.
+            var running = new CleanupStack();
+            running.add(ends);
+            running.add(container::remove);
+            int number = Integer.parseInt(container.labels().getOrDefault(Specs.NUMBER, "1"));
+            done = true;
+            return new RuntimeTask(container, deployment, number, place.address(), running);
+        } finally {
+            if (!done) {
+                ends.close();
+            }
+        }
+    }
+
+    /// How the program finds others by their names, and itself.
+    private List<Mount> names(Deployment deployment, int number, String id, Attachment place, CleanupStack ends)
+            throws IOException {
+        Path folder = engine.home().resolve("names").resolve(id);
+        Files.createDirectories(folder);
+        ends.add(() -> {
+            for (String file : List.of("resolv.conf", "hosts", "hostname")) {
+                Files.deleteIfExists(folder.resolve(file));
+            }
+            Files.deleteIfExists(folder);
+        });
+        String name = deployment.replicaName(number);
+        Map<String, String> files = new HashMap<>();
+        files.put(
+                "resolv.conf",
+                new DnsSettings(new InetSocketAddress(place.gateway(), DNS), engine.domain(), List.of())
+                        .resolvConf(deployment.namespace()));
+        files.put(
+                "hosts",
+                "127.0.0.1 localhost\n%s %s\n".formatted(place.address().getHostAddress(), name));
+        files.put("hostname", name + "\n");
+        List<Mount> mounts = new ArrayList<>();
+        for (var file : files.entrySet()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            mounts.add(new Mount(folder.resolve(file.getKey()), "/etc/" + file.getKey(), true, false));
+        }
+        return mounts;
+    }
+}

@@ -1,0 +1,106 @@
+package network.mycelium.containers.provider.driver;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.component.fence.Fencing;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.driver.TaskContext;
+import network.mycelium.containers.driver.TaskDriver;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.secret.GivenValues;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.node.resources.Resources;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/// The whiteboard of task drivers. The references to the built-in ones are static, so that containers and VMs stop in
+/// order before their drivers do. Thread-safe.
+@Component(service = TaskLauncher.class)
+public final class TaskDrivers implements TaskLauncher {
+    private static final Logger LOG = System.getLogger(TaskDrivers.class.getName());
+
+    private final Engine engine;
+    private final GivenValues values;
+    private final Map<String, RuntimeDriver> builtIn;
+    private final ExternalDrivers external;
+    /// Guarded by this.
+    private boolean forgot;
+
+    @Activate
+    public TaskDrivers(
+            @Reference Engine engine,
+            @Reference GivenValues values,
+            @Reference Resources resources,
+            @Reference Fencing fencing,
+            @Reference ContainerDriver containers,
+            @Reference VmDriver vms) {
+        this.engine = engine;
+        this.values = values;
+        this.builtIn = Map.of(containers.name(), containers, vms.name(), vms);
+        this.external = new ExternalDrivers(resources, fencing);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addDriver(TaskDriver driver) {
+        if (!(driver instanceof RuntimeDriver)) {
+            external.add(driver);
+        }
+    }
+
+    void removeDriver(TaskDriver driver) {
+        external.remove(driver);
+    }
+
+    @Override
+    public RuntimeTask start(Deployment deployment, TaskContext context) throws Exception {
+        RuntimeDriver driver = builtIn.get(deployment.driver().name());
+        return driver == null ? external.start(deployment, context) : driver.start(context);
+    }
+
+    @Override
+    public List<Container> found(String instance) throws UnfitException, InterruptedException {
+        Engine.Parts parts = engine.parts();
+        forget(parts);
+        List<String> left = engine.orphans();
+        return parts.runtime().found().stream()
+                .filter(container -> left.contains(container.id())
+                        && instance.equals(container.labels().get(Specs.INSTANCE)))
+                .toList();
+    }
+
+    /// Removes the secrets of containers that exited while the node was down. Each deployment calls [#found] before it
+    /// starts anything, so no new container has secrets yet.
+    private synchronized void forget(Engine.Parts parts) {
+        if (!forgot) {
+            forgot = true;
+            try {
+                values.keepOnly(
+                        parts.runtime().found().stream().map(Container::id).toList());
+            } catch (IOException e) {
+                LOG.log(Level.WARNING, "The secrets of earlier containers are still in memory: {0}", e.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public RuntimeTask adopt(Container container, Deployment deployment, Runnable restart) throws Exception {
+        RuntimeDriver driver = builtIn.get(deployment.driver().name());
+        if (driver == null) {
+            // An older version ignores the field `driver`, and starts a container.
+            throw new IOException("it requires the task driver " + deployment.driver().name());
+        }
+        return driver.adopt(container, deployment, restart);
+    }
+
+    @Override
+    public void left(String instance) {
+        builtIn.values().forEach(driver -> driver.left(instance));
+    }
+}

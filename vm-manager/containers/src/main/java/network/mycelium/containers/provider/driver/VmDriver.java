@@ -1,0 +1,240 @@
+package network.mycelium.containers.provider.driver;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.component.Director;
+import network.mycelium.component.InstanceHealth.Health;
+import network.mycelium.component.fence.Fence;
+import network.mycelium.component.fence.Fencing;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Driver;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.driver.TaskContext;
+import network.mycelium.containers.driver.TaskDriver;
+import network.mycelium.containers.images.Unpacked;
+import network.mycelium.containers.machines.qemu.Machine;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.machine.Endophyte;
+import network.mycelium.containers.provider.machine.Endophytes;
+import network.mycelium.containers.provider.machine.MachineEngine;
+import network.mycelium.containers.provider.machine.MachineEngine.Wanted;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.spec.Builder;
+import network.mycelium.containers.runtime.spec.Restart;
+import network.mycelium.node.resources.Resources;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/// Runs a replica as a VM. To the rest of the node it is a container whose program is QEMU. Thread-safe.
+@Component(service = {TaskDriver.class, VmDriver.class})
+public final class VmDriver implements RuntimeDriver {
+    private static final Logger LOG = System.getLogger(VmDriver.class.getName());
+
+    private final Engine containers;
+    private final MachineEngine engine;
+    private final Endophytes endophytes;
+    private final Claims claims;
+    private final Director director;
+
+    @Activate
+    public VmDriver(
+            @Reference Engine containers,
+            @Reference MachineEngine engine,
+            @Reference Endophytes endophytes,
+            @Reference Resources resources,
+            @Reference Fencing fencing,
+            @Reference Director director) {
+        this.containers = containers;
+        this.engine = engine;
+        this.endophytes = endophytes;
+        this.claims = new Claims(resources, fencing);
+        this.director = director;
+    }
+
+    @Override
+    public String name() {
+        return Driver.VM;
+    }
+
+    @Override
+    public void left(String instance) {
+        endophytes.drop(instance);
+    }
+
+    @Override
+    public RuntimeTask start(TaskContext context) throws Exception {
+        String document = context.document();
+        Deployment deployment = Document.parse(document).deployment();
+        // One that has just gone on here is taken over before it loses its copy.
+        if (deployment.hasOwnFence() || endophytes.has(deployment.instance())) {
+            return share(deployment, document, context);
+        }
+        var ends = new CleanupStack();
+        boolean done = false;
+        try {
+            claims.reserve(deployment, ends);
+            Wanted wanted = wanted(deployment, document);
+            endophytes.uncopied(deployment.instance());
+            Machine machine = context.interruptibly(() -> engine.start(engine.spec(deployment), wanted));
+            done = true;
+            return running(machine, deployment, ends, () -> {});
+        } finally {
+            if (!done) {
+                ends.close();
+            }
+        }
+    }
+
+    /// Runs it, or stands by. The director has reserved its memory in both cases.
+    private RuntimeTask share(Deployment deployment, String document, TaskContext context) throws Exception {
+        Endophyte here = endophytes.of(deployment);
+        Optional<Machine> started =
+                context.interruptibly(() -> here.run(engine.spec(deployment), wanted(here, deployment, document)));
+        if (started.isEmpty()) {
+            Health health = here.standsBy(document);
+            throw new WaitingException(health.state(), health.problem());
+        }
+        return shared(here, started.get(), deployment, document);
+    }
+
+    private RuntimeTask shared(Endophyte here, Machine machine, Deployment deployment, String document) {
+        var ends = new CleanupStack();
+        ends.add(here::ended);
+        reserve(deployment, ends);
+        // One that went on here may be of the revision before.
+        String its = machine.container().labels().getOrDefault(Specs.DOCUMENT, document);
+        return running(machine, Document.parse(its).deployment(), ends, here::handOver);
+    }
+
+    /// It runs already: nothing is won by stopping it for the books.
+    private void reserve(Deployment deployment, CleanupStack ends) {
+        try {
+            claims.reserve(deployment, ends);
+        } catch (UnfitException e) {
+            LOG.log(Level.WARNING, "{0} runs all the same: {1}", deployment.instance(), e.getMessage());
+        }
+    }
+
+    @Override
+    public RuntimeTask adopt(Container container, Deployment deployment, Runnable restart) throws Exception {
+        containers.adopted(container.id()).ifPresent(Unpacked::close);
+        String document = container.labels().getOrDefault(Specs.DOCUMENT, "");
+        var ends = new CleanupStack();
+        ends.add(container::remove);
+        boolean done = false;
+        try {
+            if (deployment.hasCopy()) {
+                throw new IOException("its copy goes on while this node's process is gone");
+            }
+            if (deployment.hasOwnFence()) {
+                Endophyte here = endophytes.of(deployment);
+                Machine machine = here.adopt(engine.spec(deployment), wanted(here, deployment, document));
+                done = true;
+                return shared(here, machine, deployment, document);
+            }
+            Machine machine = engine.adopt(container.id(), wanted(deployment, document));
+            reserve(deployment, ends);
+            done = true;
+            return running(machine, deployment, ends, () -> {});
+        } finally {
+            if (!done) {
+                ends.close();
+            }
+        }
+    }
+
+    /// @param handOver has it go on elsewhere, if it is to
+    private RuntimeTask running(Machine machine, Deployment deployment, CleanupStack ends, AutoCloseable handOver) {
+        ends.add(() -> {
+            if (isDetached(machine, deployment)) {
+                engine.detach(machine);
+                return;
+            }
+            try (Closeable _ = machine::remove) {
+                if (!isSuspended(machine, deployment)) {
+                    handOver.close();
+                    // What is thrown away need not be put in order.
+                    int seconds = engine.isRestored(machine.name())
+                            ? 0
+                            : deployment.program().stopSeconds();
+                    machine.stop(Duration.ofSeconds(seconds));
+                }
+            }
+        });
+        return new RuntimeTask(machine.container(), deployment, 1, address(deployment), ends);
+    }
+
+    /// A VM outlives a reload of this bundle. One with a standby fails over instead.
+    private boolean isDetached(Machine machine, Deployment deployment) {
+        return endophytes.isReloading()
+                && deployment.hasOwnFence()
+                && !deployment.hasCopy()
+                && machine.container().state() == Container.State.RUNNING
+                && endophytes.copy(deployment.instance()).isEmpty()
+                && Directed.named(director, deployment.instance()).isPresent();
+    }
+
+    /// A change that the guest cannot see suspends the VM, and its next start resumes it. Placement does not count
+    /// here: it follows late reports, and may change in between.
+    private boolean isSuspended(Machine machine, Deployment before) {
+        Optional<Deployment> now = Directed.named(director, before.instance());
+        if (machine.container().state() != Container.State.RUNNING
+                || now.filter(after -> isInvisible(before, after)).isEmpty()) {
+            return false;
+        }
+        try {
+            if (!engine.spec(now.get()).equals(machine.spec())) {
+                return false;
+            }
+            engine.suspend(machine);
+            return true;
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "{0} starts anew: {1}", before.instance(), e.getMessage());
+            return false;
+        }
+    }
+
+    /// Whether the replication, fencing or sealing of a VM changes, and its disk does not.
+    private static boolean isInvisible(Deployment before, Deployment after) {
+        var old = before.machine().orElseThrow();
+        return after.machine()
+                .filter(now -> !now.equals(old)
+                        && now.diskGiB() == old.diskGiB()
+                        && now.assigned().diskOrder().equals(old.assigned().diskOrder()))
+                .isPresent();
+    }
+
+    private static InetAddress address(Deployment deployment) {
+        return InetAddress.ofLiteral(deployment.address());
+    }
+
+    private Wanted wanted(Deployment deployment, String document) throws IOException {
+        Path fence = claims.fenceFile(deployment).orElseThrow();
+        long token = claims.fence(deployment).map(Fence::token).orElse(0L);
+        return new Wanted(deployment, () -> token, container -> shape(container, deployment, document, fence));
+    }
+
+    private static Wanted wanted(Endophyte here, Deployment deployment, String document) {
+        return new Wanted(deployment, here::token, container -> shape(container, deployment, document, here.fence()));
+    }
+
+    private static void shape(Builder container, Deployment deployment, String document, Path fence) {
+        container
+                .hostname(deployment.name())
+                .labels(Map.of(Specs.INSTANCE, deployment.instance(), Specs.DOCUMENT, document, Specs.NUMBER, "1"))
+                // Its copy has to hear of the end before it starts anew.
+                .restart(deployment.hasCopy() ? Restart.NO : Specs.restart(deployment))
+                .fenceFile(fence);
+        deployment.health().ifPresent(health -> container.health(Specs.health(health, address(deployment))));
+    }
+}

@@ -1,0 +1,314 @@
+package network.mycelium.containers.provider.run;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import network.mycelium.component.Director;
+import network.mycelium.component.InstanceHealth;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.StateBinding;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.directory.StableDirectory;
+import network.mycelium.containers.provider.driver.TaskLauncher;
+import network.mycelium.containers.provider.machine.Endophytes;
+import network.mycelium.containers.provider.ssh.LocalContainers;
+import network.mycelium.containers.provider.volume.Volumes;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.Event;
+import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.support.thread.Uninterruptible;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
+import org.osgi.framework.SynchronousBundleListener;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/// All that is deployed to this node. Safe from any thread.
+@Component(
+        service = {LocalDeployments.class, InstanceHealth.class, LocalContainers.class},
+        immediate = true)
+public final class LocalDeployments implements InstanceHealth, LocalContainers {
+    /// Begins the problem of a container whose program ends again and again.
+    public static final String CRASH_LOOP = "the program keeps ending: ";
+
+    private static final Logger LOG = System.getLogger(LocalDeployments.class.getName());
+    /// After a restart of the node's process, what the network still wants here is claimed within that time.
+    private static final long CLAIM_SECONDS = 60;
+    /// Longer than a failover takes.
+    private static final Duration STALLED = Duration.ofMinutes(1);
+
+    private static final Duration END = Duration.ofSeconds(2);
+    /// What was saved at the end is on this node alone at first, which may end, too.
+    private static final Duration COPIES = Duration.ofSeconds(5);
+
+    private final BundleContext context;
+    private final SynchronousBundleListener stopListener = this::bundleChanged;
+    private final Engine engine;
+    private final Endophytes endophytes;
+    private final Volumes volumes;
+    private final TaskLauncher launcher;
+    private final PeerReplicas replicas;
+    private final InstanceStates states;
+    private final AutoCloseable listening;
+    private final Map<String, DeploymentReconciler> all = new ConcurrentHashMap<>();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    /// Guarded by this.
+    private boolean nodeStops;
+
+    @Activate
+    public LocalDeployments(
+            BundleContext context,
+            @Reference Engine engine,
+            @Reference TaskLauncher launcher,
+            @Reference Volumes volumes,
+            @Reference InstanceStates states,
+            @Reference Endophytes endophytes,
+            @Reference StableDirectory directory,
+            @Reference Director director) {
+        this.context = context;
+        this.engine = engine;
+        this.endophytes = endophytes;
+        this.volumes = volumes;
+        this.launcher = launcher;
+        this.replicas = new PeerReplicas(directory, director, states::bindings, engine.node());
+        this.states = states;
+        this.listening = states.listen(this::rebound);
+    }
+
+    @Activate
+    public void activate() {
+        Thread.ofVirtual().name("containers-left").start(this::watch);
+        context.addBundleListener(stopListener);
+    }
+
+    /// The last save of a network volume requires `ipfs` and `spores`, which may stop before this component does.
+    private void bundleChanged(BundleEvent event) {
+        if (event.getType() != BundleEvent.STOPPING || event.getBundle().getBundleId() != Constants.SYSTEM_BUNDLE_ID) {
+            return;
+        }
+        synchronized (this) {
+            nodeStops = true;
+        }
+        List<DeploymentReconciler> saving = all.values().stream()
+                .filter(here -> here.running().stream()
+                        .flatMap(each -> each.deployment().volumes().stream())
+                        .anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
+                .toList();
+        if (!saving.isEmpty()) {
+            finish("containers-save", () -> end(saving));
+        }
+    }
+
+    /// Passes on what happens to containers, and removes those that nobody wants here any more.
+    private void watch() {
+        try {
+            Engine.Parts parts = engine.parts();
+            parts.runtime().listen(this::happened);
+            if (closed.await(CLAIM_SECONDS, TimeUnit.SECONDS)) {
+                return;
+            }
+            List<String> left = engine.orphans();
+            for (Container container : parts.runtime().containers()) {
+                if (left.contains(container.id())) {
+                    LOG.log(Level.INFO, "{0} is not wanted here any more", container.id());
+                    container.remove();
+                    engine.adopted(container.id()).ifPresent(unpacked -> unpacked.close());
+                    Optional.ofNullable(parts.network().attachments().get(container.id()))
+                            .ifPresent(place -> place.close());
+                }
+            }
+        } catch (UnfitException e) {
+            LOG.log(Level.DEBUG, "Nothing is left where nothing runs", e);
+        } catch (RuntimeFault e) {
+            LOG.log(Level.WARNING, "A container that nobody wants is left: {0}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void happened(Event event) {
+        if (event.kind() == Event.Kind.OUT_OF_MEMORY) {
+            LOG.log(Level.WARNING, "{0} wanted more memory than it may have: {1}", event.container(), event.detail());
+        }
+        all.values().stream()
+                .filter(here -> here.running().stream()
+                        .anyMatch(each -> each.container().id().equals(event.container())))
+                .forEach(DeploymentReconciler::look);
+    }
+
+    /// Restarts the containers that an operator chose to start empty on this node.
+    private void rebound() {
+        all.forEach((instance, here) -> {
+            if (here.running().stream()
+                            .anyMatch(one ->
+                                    !one.isWithdrawn() && one.deployment().hasLocalVolume())
+                    && states.bindings("containers/" + instance).stream()
+                            .anyMatch(one ->
+                                    one.owner().equals(engine.node()) && one.start() == StateBinding.Start.EMPTY)) {
+                here.restart(false);
+            }
+        });
+    }
+
+    /// Runs it from now on, or runs it so from now on.
+    synchronized void want(String instance, String document) {
+        if (nodeStops) {
+            return;
+        }
+        endophytes.leaving(instance, false);
+        DeploymentReconciler here = all.get(instance);
+        if (here == null || !here.want(document)) {
+            var next = new DeploymentReconciler(instance, document, here, launcher, replicas, this::changed);
+            all.put(instance, next);
+            next.start();
+        }
+    }
+
+    /// Ends it, once others have had a moment to hear of that.
+    synchronized void drop(String instance) {
+        DeploymentReconciler here = all.get(instance);
+        if (here != null) {
+            endophytes.leaving(instance, true);
+            here.want(null);
+        }
+    }
+
+    private void changed() {
+        all.values().removeIf(here -> !here.isThere());
+        listeners.forEach(Runnable::run);
+    }
+
+    /// Told of each change to [#replicas()]; it must not block.
+    ///
+    /// @return closing it ends that
+    public AutoCloseable listen(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /// The containers of this node that belong to a service.
+    public List<LocalReplica> replicas() {
+        return all.values().stream()
+                .flatMap(here -> here.running().stream())
+                .flatMap(running -> running.replica().stream())
+                .toList();
+    }
+
+    /// Has a deployment's container of this node started anew.
+    ///
+    /// @param stopped whether it stays stopped until the next call
+    /// @return false if there is none
+    public boolean restart(String instance, boolean stopped) {
+        DeploymentReconciler here = all.get(instance);
+        if (here != null) {
+            here.restart(stopped);
+        }
+        return here != null;
+    }
+
+    @Override
+    public String component() {
+        return "containers";
+    }
+
+    @Override
+    public Map<String, Health> instances() {
+        Map<String, Health> health = new TreeMap<>();
+        all.forEach((instance, here) -> health.put(instance, here.health()));
+        return health;
+    }
+
+    /// What the deployments wait for that have not started for a minute, by their names.
+    public Map<String, String> stalled() {
+        Map<String, String> reasons = new TreeMap<>();
+        all.forEach((instance, here) -> here.stalled(STALLED).ifPresent(why -> reasons.put(instance, why)));
+        return reasons;
+    }
+
+    @Override
+    public Optional<Container> find(String name) {
+        Map<String, Container> found = new HashMap<>();
+        all.forEach((instance, here) -> here.running().stream()
+                .filter(running -> !running.isWithdrawn())
+                .forEach(running -> {
+                    found.put(running.container().id(), running.container());
+                    found.put(instance, running.container());
+                }));
+        return Optional.ofNullable(found.get(name));
+    }
+
+    @Override
+    public boolean expects(String deployment) {
+        DeploymentReconciler here = all.get(deployment);
+        return here != null
+                && here.isThere()
+                && here.running().stream().noneMatch(each -> !each.isWithdrawn() && Verdict.isDone(each));
+    }
+
+    /// Ends all at once. Programs that need long for that are killed: a node has 15 seconds to stop in. Nobody can cut
+    /// it short, for what containers wrote is saved at the end, by services that may go when this returns.
+    @Deactivate
+    public void deactivate() throws Exception {
+        context.removeBundleListener(stopListener);
+        listening.close();
+        finish("containers-end", this::end);
+    }
+
+    /// Clears the interrupt, which was meant to hurry this work and must not abort the cleanup after it.
+    private static void finish(String threadName, Uninterruptible.Work work) {
+        try {
+            Uninterruptible.run(threadName, work);
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    private void end() throws InterruptedException {
+        closed.countDown();
+        endophytes.handOver();
+        end(List.copyOf(all.values()));
+    }
+
+    private void end(List<DeploymentReconciler> which) throws InterruptedException {
+        List<Thread> ends = new ArrayList<>();
+        for (DeploymentReconciler here : which) {
+            ends.add(Thread.ofVirtual().start(() -> {
+                try {
+                    here.close();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }));
+        }
+        long until = System.nanoTime() + END.toNanos();
+        for (Thread end : ends) {
+            end.join(Duration.ofNanos(Math.max(1, until - System.nanoTime())));
+        }
+        which.stream()
+                .flatMap(here -> here.running().stream())
+                // A VM that outlives a reload may still be flushing its disk.
+                .filter(each ->
+                        !endophytes.isReloading() || each.deployment().machine().isEmpty())
+                .forEach(Running::kill);
+        for (Thread end : ends) {
+            end.join();
+        }
+        volumes.awaitCopies(COPIES);
+    }
+}

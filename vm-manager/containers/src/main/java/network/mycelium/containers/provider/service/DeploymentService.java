@@ -1,0 +1,223 @@
+package network.mycelium.containers.provider.service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.Candidate;
+import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.Director.RefusedException;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.containers.DeploymentChange;
+import network.mycelium.containers.DeploymentListener;
+import network.mycelium.containers.DeploymentRequest;
+import network.mycelium.containers.DeploymentStatus;
+import network.mycelium.containers.Deployments;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.DiskOrder;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.deploy.ImagePinning;
+import network.mycelium.containers.provider.deploy.MachineChanges;
+import network.mycelium.containers.provider.deploy.ReportedProblems;
+import network.mycelium.containers.provider.image.ImageHolders;
+import network.mycelium.containers.provider.serve.Services;
+import network.mycelium.containers.provider.volume.VolumeKeys;
+import network.mycelium.containers.provider.volume.Volumes;
+import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.SealedStatements;
+import network.mycelium.identity.Statements;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/// The one path of `container deploy`, `scale` and `undeploy`, and of the bundles that do the same. Thread-safe.
+@Component
+public final class DeploymentService implements Deployments {
+    private static final String DIRECTIVE = "directive";
+    private static final Duration WATCH_PERIOD = Duration.ofMillis(500);
+
+    private final Engine engine;
+    private final Director director;
+    private final DeploymentDirectives directives;
+    private final MachineChanges machines;
+    private final Services services;
+    private final Statements statements;
+    private final SealedStatements sealed;
+    private final Set<ControlLoop> watches = ConcurrentHashMap.newKeySet();
+    /// Guarded by this.
+    private boolean closed;
+
+    @Activate
+    public DeploymentService(
+            @Reference Engine engine,
+            @Reference Director director,
+            @Reference InstanceStates states,
+            @Reference Services services,
+            @Reference Volumes volumes,
+            @Reference Statements statements,
+            @Reference SealedStatements sealed) {
+        this.engine = engine;
+        this.director = director;
+        this.directives = new DeploymentDirectives(engine.addresses(), director, volumes::near);
+        this.machines = new MachineChanges(director, directives, states, sealed);
+        this.services = services;
+        this.statements = statements;
+        this.sealed = sealed;
+    }
+
+    @Override
+    public DeploymentChange apply(DeploymentRequest request) throws IOException, RefusedException {
+        Map<String, Object> fields = Document.fieldsOf(request.document());
+        Optional<DiskOrder> order = diskOrder(request);
+        ImagePinning pinning = pinning(request, true);
+        var change = new AtomicReference<MachineChanges.Change>();
+        try {
+            Directive signed = director.change(
+                    DeploymentDirectives.key(DeploymentDirectives.instance(fields)),
+                    _ -> {
+                        change.set(machines.check(wanted(fields, request, pinning), order));
+                        Document document = machines.seal(change.get());
+                        VolumeKeys.prepare(document.deployment(), sealed);
+                        return directives.directive(document);
+                    },
+                    request.isForced());
+            Optional<String> pending = pending(signed);
+            if (pending.isEmpty()) {
+                machines.signed(change.get());
+            }
+            return change(signed, pending, change.get().notes());
+        } catch (IOException | RefusedException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            // An IdentityException: the callback has only one type parameter for all that it throws.
+            throw new RefusedException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public List<Candidate> explain(DeploymentRequest request) throws IOException {
+        Document wanted = wanted(Document.fieldsOf(request.document()), request, pinning(request, false));
+        return director.explain(
+                directives.directive(machines.check(wanted, diskOrder(request)).document()));
+    }
+
+    private static Optional<DiskOrder> diskOrder(DeploymentRequest request) {
+        return request.hasNewDisk() ? MachineChanges.order(Optional.empty()) : Optional.empty();
+    }
+
+    private ImagePinning pinning(DeploymentRequest request, boolean fetches) {
+        return new ImagePinning(
+                engine,
+                directives,
+                fetches,
+                request.warnings()
+                        .<ImagePinning.Warnings>map(receiver -> receiver::accept)
+                        .orElse(ImagePinning.REFUSE));
+    }
+
+    /// The current deployment with these fields changed, or these fields alone.
+    private Document wanted(Map<String, Object> fields, DeploymentRequest request, ImagePinning pinning)
+            throws IOException {
+        Document document = directives.changed(fields, !request.isPatch());
+        if (!document.unknown().isEmpty()) {
+            throw new IllegalArgumentException("Unknown deployment fields: %s. See docs/containers.md."
+                    .formatted(String.join(", ", document.unknown())));
+        }
+        return pinning.pinned(document, fields.containsKey("image"));
+    }
+
+    @Override
+    public DeploymentChange scale(String name, int replicas, boolean force) throws RefusedException {
+        Object count = replicas == ALL_NODES ? "all" : replicas;
+        Directive signed = director.change(DeploymentDirectives.key(name), _ -> directives.scaled(name, count), force);
+        return change(signed, pending(signed), List.of());
+    }
+
+    @Override
+    public Optional<String> delete(String name) throws RefusedException {
+        Directive directive = directives.named(name);
+        director.withdraw(directive.key());
+        try {
+            machines.release(Optional.of(DeploymentDirectives.document(directive).deployment()));
+        } catch (IdentityException e) {
+            throw new RefusedException(e.getMessage(), e);
+        }
+        return pending(directive);
+    }
+
+    private Optional<String> pending(Directive directive) {
+        return statements.waits(DIRECTIVE, directive.key())
+                ? Optional.of(statements.told(DIRECTIVE, directive.key()))
+                : Optional.empty();
+    }
+
+    private DeploymentChange change(Directive signed, Optional<String> pending, List<String> notes) {
+        return new SignedChange(signed, pending, List.copyOf(notes), services, new ImageHolders(engine, director));
+    }
+
+    @Override
+    public Optional<DeploymentStatus> get(String name) {
+        return Optional.ofNullable(directives.all().get(name)).map(directive -> status(directive, director.nodes()));
+    }
+
+    @Override
+    public List<DeploymentStatus> list() {
+        List<NodeReport> nodes = director.nodes();
+        return directives.all().values().stream()
+                .map(directive -> status(directive, nodes))
+                .toList();
+    }
+
+    private DeploymentStatus status(Directive directive, List<NodeReport> nodes) {
+        Document document = directives.standing(directive);
+        Deployment deployment = document.deployment();
+        long ready = services.of(deployment).stream()
+                .flatMap(view -> view.replicas().stream())
+                .filter(Replica::serving)
+                .map(Replica::node)
+                .distinct()
+                .count();
+        return new DeploymentSnapshot(
+                deployment.instance(),
+                document.text(),
+                deployment.revision(),
+                deployment.address(),
+                deployment.replicas() == Deployment.EVERYWHERE
+                        ? director.placement(directive).size()
+                        : deployment.replicas(),
+                (int) ready,
+                ReportedProblems.of(director, directive, nodes));
+    }
+
+    @Override
+    public synchronized AutoCloseable watch(DeploymentListener listener) {
+        if (closed) {
+            throw new IllegalStateException("The component containers has stopped.");
+        }
+        var watch = new DeploymentWatch(listener);
+        ControlLoop loop = ControlLoop.every("deployment-watch", WATCH_PERIOD, () -> watch.report(list()));
+        watches.add(loop.start());
+        return () -> {
+            watches.remove(loop);
+            loop.close();
+        };
+    }
+
+    @Deactivate
+    public synchronized void deactivate() {
+        closed = true;
+        watches.forEach(ControlLoop::close);
+        watches.clear();
+    }
+}

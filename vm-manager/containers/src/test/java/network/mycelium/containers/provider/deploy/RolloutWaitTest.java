@@ -1,0 +1,109 @@
+package network.mycelium.containers.provider.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.Director.Running;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.network.Access;
+import network.mycelium.containers.network.EndpointPolicy;
+import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.provider.run.LocalDeployments;
+import network.mycelium.node.Fakes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Who deploys something hears how that ends.
+@Timeout(300)
+class RolloutWaitTest {
+    /// Goes on by half a second each time that somebody looks, however slow the machine is.
+    private final AtomicLong looks = new AtomicLong();
+
+    private final List<Replica> replicas = new ArrayList<>();
+    private final List<Running> running = new ArrayList<>();
+    private final List<String> shortfall = new ArrayList<>();
+    private final List<String> told = new ArrayList<>();
+    private final Director director = Fakes.of(
+            Director.class,
+            Map.of(
+                    "shortfall",
+                    given -> shortfall,
+                    "placement",
+                    given -> List.of("A"),
+                    "directives",
+                    given -> List.of(),
+                    "nodes",
+                    given -> List.of(new NodeReport(
+                            "A", "oak", true, Optional.empty(), Set.of(), Map.of(), List.copyOf(running), 0))));
+    private final DeploymentDirectives directing = new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
+    private final Document document =
+            directing.changed(Map.of("name", "web", "image", "a", "replicas", 2, "revision", 1), false);
+
+    private void until(Directive directive, int seconds) throws InterruptedException {
+        Deployment web = document.deployment();
+        var view = new ServiceView(
+                web.name(),
+                web.namespace(),
+                InetAddress.ofLiteral(web.address()),
+                List.of(),
+                EndpointPolicy.DEFAULT,
+                Access.ALL,
+                2,
+                replicas);
+        new RolloutWait(
+                        director,
+                        any -> Optional.of(view),
+                        told::add,
+                        () -> looks.incrementAndGet() * 500_000_000)
+                .until(web, directive, seconds);
+    }
+
+    @Test
+    void it_is_over_when_all_replicas_serve() throws InterruptedException {
+        replicas.add(Replica.elsewhere("web-1", "A", 1));
+        replicas.add(Replica.elsewhere("web-2", "B", 1));
+        until(directing.directive(document), 50);
+        assertThat(String.join("\n", told)).isEmpty();
+    }
+
+    @Test
+    void who_waited_in_vain_hears_what_each_node_says() {
+        replicas.add(Replica.elsewhere("web-1", "A", 1));
+        replicas.add(Replica.elsewhere("web-2", "B", 1).serving(false));
+        running.add(new Running("containers/web", "", "MISSING", "there is no room"));
+        assertThatThrownBy(() -> until(directing.directive(document), 3))
+                .hasMessageContaining("Timed out after 3 s: 1 of 2 replicas are ready. oak: there is no room")
+                .hasMessageContaining("`container services web`");
+        assertThat(String.join("\n", told))
+                .startsWith("1 of 2 replicas are ready. oak: there is no room");
+    }
+
+    @Test
+    void it_ends_early_when_replicas_have_no_node() {
+        replicas.add(Replica.elsewhere("web-1", "A", 1));
+        shortfall.add("1 of 2 replicas have no node: each node runs at most one");
+        assertThatThrownBy(() -> until(directing.directive(document), 300))
+                .hasMessageStartingWith(
+                        "1 of 2 replicas are ready. 1 of 2 replicas have no node: each node runs at most one");
+    }
+
+    @Test
+    void it_ends_early_when_the_program_keeps_ending() {
+        running.add(new Running("containers/web", "", "FAILED", LocalDeployments.CRASH_LOOP + "exit code 1"));
+        assertThatThrownBy(() -> until(directing.directive(document), 300))
+                .hasMessageStartingWith("web is in a crash loop. oak: the program keeps ending: exit code 1");
+    }
+}

@@ -1,0 +1,50 @@
+package network.mycelium.containers.provider.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.images.model.ImageConfig;
+import network.mycelium.containers.runtime.spec.ContainerSpec;
+import org.junit.jupiter.api.Test;
+
+class SpecsTest {
+    private static Deployment deployment(String name, String more) {
+        return Document.parse("{\"name\": \"%s\", \"image\": \"nginx\", \"revision\": 3%s}".formatted(name, more))
+                .deployment();
+    }
+
+    private static ContainerSpec spec(Deployment deployment, int number) {
+        var image = new ImageConfig(
+                List.of("run"), List.of(), Map.of(), "", "", List.of(), List.of(), "", Optional.empty());
+        var around = new Specs.Surroundings(
+                number,
+                InetAddress.ofLiteral("10.97.0.2"),
+                "node",
+                Path.of("/run/netns/x"),
+                Map.of(),
+                List.of(),
+                Optional.empty());
+        return Specs.of(deployment, "{}", image, List.of(Path.of("/layer")), around);
+    }
+
+    @Test
+    void each_replica_has_its_own_name_as_host_name() {
+        Deployment web = deployment("web", "");
+        assertThat(spec(web, 1).hostname()).contains("web-1");
+        assertThat(spec(web, 2).hostname()).contains("web-2");
+        Deployment green = deployment("web", ", \"update\": {\"strategy\": \"blue-green\"}");
+        assertThat(spec(green, 2).hostname()).contains("web-2-r3");
+    }
+
+    @Test
+    void a_long_name_leaves_room_for_the_number() {
+        assertThat(spec(deployment("a".repeat(55), ""), 1_234_567_890).hostname())
+                .contains("a".repeat(52) + "-1234567890");
+    }
+}
