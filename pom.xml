@@ -61,6 +61,7 @@
     <module>distributed-ram/api</module>
     <module>distributed-ram/core</module>
     <module>distributed-ram/provider</module>
+    <module>vm-manager/api</module>
     <module>vm-manager/core</module>
     <module>vm-manager/runtime</module>
     <module>vm-manager/images</module>
@@ -141,6 +142,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><version>${project.version}</version></dependency>

@@ -19,6 +19,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>spores.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
