@@ -3,6 +3,7 @@ package network.mycelium.containers.core.document;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Driver;
+import network.mycelium.support.json.Fields;
 
 /// Reads the fields `driver` and `driverOptions`.
 final class DriverReader {
