@@ -193,7 +193,7 @@ class ContainerRefusalsIT {
                         "founder: The layer has the device \"disk\""));
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(node.send("node", "health").err())
-                        .contains("hostile does not serve here: The layer has the device"));
+                        .contains("hostile is not ready on this node: The layer has the device"));
         network.undeploy("hostile");
         network.container("forget", "hostile").ok();
         await().atMost(SOON)

@@ -224,7 +224,7 @@ class ContainerSecretsIT {
             await().atMost(SOON)
                     .untilAsserted(
                             () -> assertThat(strict.send("node", "health").err())
-                                    .contains("unsigned does not serve here: The image")
+                                    .contains("unsigned is not ready on this node: The image")
                                     .contains(refused));
         } finally {
             strict.send("node", "config", "network.mycelium.containers", "image.keys=")

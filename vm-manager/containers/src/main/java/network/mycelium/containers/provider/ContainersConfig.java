@@ -10,49 +10,49 @@ public @interface ContainersConfig {
     String PID = "network.mycelium.containers";
 
     @AttributeDefinition(
-            description = "Addresses of services, a range from /8 to /24. The same on all nodes; a service keeps the"
-                    + " address that it once got. Another range holds from the next start of the node"
+            description = "Address range of services, from /8 to /24. It must be equal on all nodes. A service keeps"
+                    + " its address. A change applies at the next start of the node"
                     + " (format: cidr)")
     String services() default "10.96.0.0/16";
 
     @AttributeDefinition(
             description =
-                    "Addresses of this node's containers, a range of /22 or more. Another one holds from the next start of"
+                    "Address range of this node's containers, /22 or larger. A change applies at the next start of"
                             + " the node" + " (format: cidr)")
     String containers() default "10.97.0.0/16";
 
-    @AttributeDefinition(description = "Whether containers reach what is outside of the network of services")
+    @AttributeDefinition(description = "Whether containers may open connections outside the service network")
     boolean outward() default true;
 
-    @AttributeDefinition(description = "The domain of services' names, as in nginx.default.svc.cluster.local")
+    @AttributeDefinition(description = "DNS suffix of services, as in nginx.default.svc.cluster.local")
     String domain() default "cluster.local";
 
-    @AttributeDefinition(description = "The program that runs new containers, as runc does")
+    @AttributeDefinition(description = "OCI runtime for new containers")
     String runtime() default "runc";
 
-    @AttributeDefinition(description = "GiB that images may take on the disk", min = "1", max = "65536")
+    @AttributeDefinition(description = "Disk quota for images, in GiB", min = "1", max = "65536")
     int images_gigabytes() default 20;
 
     @AttributeDefinition(
-            description = "GiB that snapshots of virtual machines may take on the disk",
+            description = "Disk quota for VM snapshots, in GiB",
             min = "0",
             max = "65536")
     int snapshots_gigabytes() default 20;
 
-    @AttributeDefinition(description = "Registries that are spoken to without TLS, as registry.local:5000")
+    @AttributeDefinition(description = "Registries to contact without TLS, such as registry.local:5000")
     String[] plain_registries() default {};
 
-    @AttributeDefinition(description = "Registries that this node may contact, as docker.io; empty for all")
+    @AttributeDefinition(description = "Registries that this node may contact, such as docker.io; empty for all")
     String[] allowed_registries() default {};
 
     @AttributeDefinition(
-            description = "Publishers whose images may run here, by their keys as `repo keygen` tells them; none for"
+            description = "Public keys, from `repo keygen`, of the publishers whose images may run here; empty for"
                     + " all. `container sign` signs an image")
     String[] image_keys() default {};
 
     @AttributeDefinition(
-            description = "Where docker, skopeo and crane of this machine can push images to, a port of its loopback;"
-                    + " 0 for nowhere",
+            description = "Loopback port to which docker, skopeo and crane on this host can push images;"
+                    + " 0 disables it",
             min = "0",
             max = "65535")
     int registry_port() default 0;

@@ -46,7 +46,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
 /// What this node runs containers with: images, the runtime, their network. One for all deployments. A node that cannot
-/// run containers still has images, and can direct others. Safe from any thread.
+/// run containers still has images, and can direct others. Thread-safe.
 @Component(service = Engine.class, configurationPid = ContainersConfig.PID)
 @Designate(ocd = ContainersConfig.class)
 public final class Engine {
@@ -141,7 +141,7 @@ public final class Engine {
         try {
             open.network().outward(now.outward());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "Containers reach the outside as before: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "The setting outward was not applied: {0}", e.getMessage());
         }
     }
 
@@ -167,7 +167,7 @@ public final class Engine {
     }
 
     private static void tell(String problem) {
-        LOG.log(Level.WARNING, "This node runs no containers: {0}", problem);
+        LOG.log(Level.WARNING, "This node cannot run containers: {0}", problem);
     }
 
     /// How containers run here.
@@ -211,7 +211,7 @@ public final class Engine {
         } catch (ExecutionException e) {
             throw new UnfitException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new UnfitException("The runtime of containers does not answer", e);
+            throw new UnfitException("The container runtime does not respond", e);
         }
     }
 
@@ -291,7 +291,7 @@ public final class Engine {
         return home;
     }
 
-    /// The image of a container that ran before this process began. Whoever takes it closes it.
+    /// The image of a container that ran before this process started. The caller closes it.
     public Optional<Unpacked> adopted(String container) {
         return Optional.ofNullable(adopted.remove(container));
     }
@@ -318,7 +318,7 @@ public final class Engine {
                 runtime.close();
             }
         } catch (RuntimeFault e) {
-            LOG.log(Level.WARNING, "Containers may be left: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "Some containers may still be running: {0}", e.getMessage());
         }
     }
 

@@ -35,7 +35,7 @@ public final class ImageKeys {
                     .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(pem)));
             byte[] probe = sign(key, CONTEXT);
             if (!isSigned(publicKey, CONTEXT, probe)) {
-                throw new IOException("%s is not the private half of %s".formatted(file, publicKey));
+                throw new IOException("%s is not the private key of %s".formatted(file, publicKey));
             }
             return new Signer() {
                 @Override
@@ -48,12 +48,12 @@ public final class ImageKeys {
                     try {
                         return ImageKeys.sign(key, message);
                     } catch (GeneralSecurityException e) {
-                        throw new IOException("The key does not sign", e);
+                        throw new IOException("Cannot sign with the key", e);
                     }
                 }
             };
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new IOException("%s is no private key of Ed25519 in PEM".formatted(file), e);
+            throw new IOException("Invalid key file %s: expected an Ed25519 private key in PEM".formatted(file), e);
         }
     }
 
@@ -76,7 +76,7 @@ public final class ImageKeys {
             verifier.update(message);
             return verifier.verify(signature);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            // Whoever writes no key, or no signature, signed nothing.
+            // A malformed key or signature is not a valid signature.
             return false;
         }
     }

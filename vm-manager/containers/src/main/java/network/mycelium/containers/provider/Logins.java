@@ -14,7 +14,7 @@ import network.mycelium.containers.images.registry.Login;
 import network.mycelium.files.AtomicFiles;
 
 /// Who this node is to registries: a file that only its user reads, with host, user and password on each line, the last
-/// in Base64. Read each time, so that a login holds at once. Safe from any thread.
+/// in Base64. Read each time, so that a login holds at once. Thread-safe.
 public final class Logins {
     private static final Logger LOG = System.getLogger(Logins.class.getName());
 
@@ -30,7 +30,7 @@ public final class Logins {
         } catch (IOException | IllegalArgumentException e) {
             LOG.log(
                     Level.WARNING,
-                    "{0} is asked without a login, for {1} cannot be read: {2}",
+                    "Contacting {0} without credentials, because {1} cannot be read: {2}",
                     host,
                     file,
                     e.getMessage());

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import network.mycelium.containers.runtime.Probe;
 
 /// Whether this machine runs containers. The first one that starts shows it. Only where none does, another one with
-/// nothing but a shell is run to find out, and to tell why not. Safe from any thread.
+/// nothing but a shell is run to find out, and to tell why not. Thread-safe.
 public final class RuntimeProbe {
-    /// So long nothing is found out where nobody asks: a first container is on its way, and needs the processors.
+    /// The delay of the first unrequested probe. The first container is starting then, and needs the CPUs.
     private static final long FIRST_SECONDS = 10;
 
     private final Supplier<Probe> probe;

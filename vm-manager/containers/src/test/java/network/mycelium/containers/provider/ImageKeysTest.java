@@ -59,8 +59,8 @@ class ImageKeysTest {
     void a_wrong_key_is_refused_before_anything_is_signed(@TempDir Path folder) throws IOException {
         Path file = file(folder);
         assertThatThrownBy(() -> ImageKeys.read(file, name(pair())))
-                .hasMessageContaining("is not the private half of ed25519:");
+                .hasMessageContaining("is not the private key of ed25519:");
         Files.writeString(file, "no key");
-        assertThatThrownBy(() -> ImageKeys.read(file, name(pair))).hasMessageContaining("is no private key of Ed25519");
+        assertThatThrownBy(() -> ImageKeys.read(file, name(pair))).hasMessageContaining("expected an Ed25519 private key");
     }
 }

@@ -126,7 +126,7 @@ public record Deployment(
         return name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end;
     }
 
-    /// Whether a second node has a copy of its virtual machine, to go on with.
+    /// Whether it is a VM with a standby on a second node.
     public boolean hasCopy() {
         return machine.isPresent() && machine.get().ramBackup();
     }

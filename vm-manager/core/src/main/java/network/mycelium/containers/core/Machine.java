@@ -9,7 +9,7 @@ import java.util.List;
 /// @param keys of SSH, whose owners may log in if its system has cloud-init
 /// @param userData for cloud-init, in clear text; empty once it is sealed
 /// @param userDataSecret name of the secret that has the user data; may be empty
-/// @param ramBackup whether another node has a copy of all its state, and goes on with it when its own node dies
+/// @param ramBackup whether a standby on another node has all its state, and takes over when its node fails
 public record Machine(
         int diskGiB,
         String arguments,

@@ -19,7 +19,7 @@ public record ServiceAddresses(int first, int blocks) {
         int prefix = parts.length == 2 && parts[1].matches("\\d{1,2}") ? Integer.parseInt(parts[1]) : 0;
         if (prefix < 8 || prefix > 24) {
             throw new IllegalArgumentException(
-                    "Addresses of services are a range from /8 to /24, as 10.96.0.0/16, not " + range);
+                    "Invalid service range: expected /8 to /24, such as 10.96.0.0/16, not " + range);
         }
         return new ServiceAddresses(number(parts[0]) & -1 << 32 - prefix, 1 << 32 - prefix - 4);
     }
@@ -37,7 +37,7 @@ public record ServiceAddresses(int first, int blocks) {
                 return address;
             }
         }
-        throw new IllegalStateException("All %d addresses of services are taken".formatted(blocks - 1));
+        throw new IllegalStateException("All %d service addresses are in use".formatted(blocks - 1));
     }
 
     /// @param service its address; empty while it has none
@@ -54,7 +54,7 @@ public record ServiceAddresses(int first, int blocks) {
         int number = 0;
         for (String part : parts) {
             if (parts.length != 4 || !part.matches("\\d{1,3}") || Integer.parseInt(part) > 255) {
-                throw new IllegalArgumentException("This is no address of IPv4: " + address);
+                throw new IllegalArgumentException("Invalid IPv4 address: " + address);
             }
             number = number << 8 | Integer.parseInt(part);
         }

@@ -9,7 +9,7 @@ public record Volume(Kind kind, String source, String target, boolean readOnly, 
     public enum Kind {
         /// A path of the node, which its operator must have permitted.
         HOST,
-        /// A folder on the node that is kept as long as the deployment is there.
+        /// A directory on the node, which is retained until an operator removes it.
         LOCAL,
         /// Kept by the network, and found again on whichever node the container runs next.
         NETWORK,

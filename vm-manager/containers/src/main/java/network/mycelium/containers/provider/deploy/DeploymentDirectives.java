@@ -27,7 +27,7 @@ import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.directive.Directed;
 
-/// Deployments as what is signed for the whole network. Safe from any thread.
+/// Deployments as what is signed for the whole network. Thread-safe.
 public final class DeploymentDirectives {
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
     private static final String DEVICE = "gpu";

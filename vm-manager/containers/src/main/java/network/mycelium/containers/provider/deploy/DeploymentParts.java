@@ -139,7 +139,7 @@ public final class DeploymentParts implements DesiredKind {
         return new Change(before, Optional.of(after), new Deed() {
             @Override
             public void run(boolean force) throws Exception {
-                // Anew, for others that were deployed meanwhile have their addresses.
+                // Computed again, because other deployments may have taken addresses meanwhile.
                 Document ready = preparation.prepare(directing.changed(said, true), directing);
                 MachineChanges.Change change = machines.check(ready, Optional.empty());
                 director.replace(read, directing.directive(machines.seal(change)), force);

@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// On which nodes the containers of a deployment are. Safe from any thread.
+/// On which nodes the containers of a deployment are. Thread-safe.
 @Component(service = ReplicaLocator.class)
 public final class ReplicaLocator {
     private final Supplier<List<ServiceView>> services;

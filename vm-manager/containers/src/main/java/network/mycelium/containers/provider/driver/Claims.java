@@ -13,7 +13,7 @@ import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.node.resources.ResourcesException;
 
-/// What a deployment takes of its node and of the network before it runs. Safe from any thread.
+/// What a deployment takes of its node and of the network before it runs. Thread-safe.
 record Claims(Resources resources, Fencing fencing) {
     private static final String GPU = "gpu";
 
@@ -44,7 +44,7 @@ record Claims(Resources resources, Fencing fencing) {
             return Optional.empty();
         }
         return Optional.of(fencing.held(Fencing.COMPONENT + "containers/" + deployment.instance())
-                .orElseThrow(() -> new IOException("%s runs once, and this node has no fence for it: %s"
+                .orElseThrow(() -> new IOException("%s is a singleton, and this node does not hold its fencing lease: %s"
                         .formatted(deployment.instance(), fencing.problem()))));
     }
 
@@ -56,6 +56,6 @@ record Claims(Resources resources, Fencing fencing) {
                 : Optional.of(fence.get()
                         .file()
                         .orElseThrow(() -> new IOException(
-                                "Nobody writes down when the fence of %s ends".formatted(deployment.instance()))));
+                                "The fencing lease of %s has no expiry file".formatted(deployment.instance()))));
     }
 }

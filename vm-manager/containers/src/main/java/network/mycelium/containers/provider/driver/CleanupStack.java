@@ -31,7 +31,7 @@ public final class CleanupStack implements AutoCloseable {
             try {
                 next.close();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "Something of a container is left: {0}", e.getMessage());
+                LOG.log(Level.WARNING, "A resource of a container was not released: {0}", e.getMessage());
             }
         }
     }

@@ -149,12 +149,12 @@ public final class ContainerDriver implements RuntimeDriver {
         try {
             Attachment place = parts.network().attachments().get(container.id());
             if (place == null) {
-                throw new IOException(container.id() + " has no network any more");
+                throw new IOException(container.id() + " has lost its network");
             }
             ends.add(place);
             engine.adopted(container.id()).ifPresent(ends::add);
             if (container.state() == Container.State.ENDED) {
-                throw new IOException(container.id() + " ended with the node's process");
+                throw new IOException(container.id() + " exited with the node's process");
             }
             ends.add(volumes.adopt(deployment));
             ends.add(values.hand(deployment, container.id(), changed));
@@ -162,7 +162,7 @@ public final class ContainerDriver implements RuntimeDriver {
                 claims.reserve(deployment, ends);
             } catch (UnfitException e) {
                 // It runs already: nothing is won by stopping it for the books.
-                LOG.log(Level.WARNING, "{0} runs on: {1}", container.id(), e.getMessage());
+                LOG.log(Level.WARNING, "{0} keeps running without a reservation: {1}", container.id(), e.getMessage());
             }
             // Removed last of all it would hold on to what is closed before: the program ends first.
             var running = new CleanupStack();

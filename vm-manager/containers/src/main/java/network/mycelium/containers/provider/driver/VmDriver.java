@@ -111,7 +111,7 @@ public final class VmDriver implements RuntimeDriver {
         var ends = new CleanupStack();
         ends.add(here::ended);
         reserve(deployment, ends);
-        // One that went on here may be of the revision before.
+        // A VM that failed over to this node may have the previous revision.
         String its = machine.container().labels().getOrDefault(Specs.DOCUMENT, document);
         return running(machine, Document.parse(its).deployment(), ends, here::handOver);
     }
@@ -121,7 +121,7 @@ public final class VmDriver implements RuntimeDriver {
         try {
             claims.reserve(deployment, ends);
         } catch (UnfitException e) {
-            LOG.log(Level.WARNING, "{0} runs all the same: {1}", deployment.instance(), e.getMessage());
+            LOG.log(Level.WARNING, "{0} keeps running without a reservation: {1}", deployment.instance(), e.getMessage());
         }
     }
 
@@ -134,7 +134,7 @@ public final class VmDriver implements RuntimeDriver {
         boolean done = false;
         try {
             if (deployment.hasCopy()) {
-                throw new IOException("its copy goes on while this node's process is gone");
+                throw new IOException("its standby takes over while this node's process is down");
             }
             if (deployment.hasOwnFence()) {
                 Endophyte here = endophytes.of(deployment);
@@ -153,7 +153,7 @@ public final class VmDriver implements RuntimeDriver {
         }
     }
 
-    /// @param handOver has it go on elsewhere, if it is to
+    /// @param handOver migrates the VM to its standby, if it must leave this node
     private RuntimeTask running(Machine machine, Deployment deployment, CleanupStack ends, AutoCloseable handOver) {
         ends.add(() -> {
             if (isDetached(machine, deployment)) {
@@ -199,7 +199,7 @@ public final class VmDriver implements RuntimeDriver {
             engine.suspend(machine);
             return true;
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "{0} starts anew: {1}", before.instance(), e.getMessage());
+            LOG.log(Level.WARNING, "Restarting {0}: {1}", before.instance(), e.getMessage());
             return false;
         }
     }
@@ -232,7 +232,7 @@ public final class VmDriver implements RuntimeDriver {
         container
                 .hostname(deployment.name())
                 .labels(Map.of(Specs.INSTANCE, deployment.instance(), Specs.DOCUMENT, document, Specs.NUMBER, "1"))
-                // Its copy has to hear of the end before it starts anew.
+                // The standby must learn of the exit before the VM restarts.
                 .restart(deployment.hasCopy() ? Restart.NO : Specs.restart(deployment))
                 .fenceFile(fence);
         deployment.health().ifPresent(health -> container.health(Specs.health(health, address(deployment))));

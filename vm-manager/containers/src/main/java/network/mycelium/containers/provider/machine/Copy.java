@@ -8,7 +8,7 @@ import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.Standby;
 
-/// A machine that goes on here when the other node dies, if it is wanted here still and may run.
+/// A standby VM. It takes over when the other node fails, if it is still scheduled here and may run.
 final class Copy implements Standby {
     private final Endophyte of;
     private final VmFence right;
@@ -58,7 +58,7 @@ final class Copy implements Standby {
     @Override
     public Guest resume(byte[] devices) throws IOException {
         if (!of.isWanted()) {
-            throw new IOException(of.name() + " is not wanted here any more");
+            throw new IOException(of.name() + " is no longer scheduled on this node");
         }
         right.goOn();
         boolean done = false;

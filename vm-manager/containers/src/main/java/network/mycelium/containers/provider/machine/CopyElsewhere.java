@@ -13,10 +13,11 @@ import network.mycelium.ram.Guest;
 import network.mycelium.ram.Replica;
 import network.mycelium.ram.Replication;
 
-/// The copy that a machine of this node has on another one. Safe from any thread, but for [#isLost], which is for one.
+/// The copy that a machine of this node has on another one. Thread-safe, but for [#isLost], which is for one.
 final class CopyElsewhere {
     private static final Logger LOG = System.getLogger(CopyElsewhere.class.getName());
-    /// How long a machine that nobody hears waits for its copy's node. Then that goes on, or it starts anew.
+    /// How long a VM with buffered output waits for its standby's node. Then the standby takes over, or the VM
+    /// restarts.
     private static final Duration HELD = Duration.ofSeconds(20);
 
     private static final Duration BETWEEN = Duration.ofMillis(20);
@@ -54,7 +55,7 @@ final class CopyElsewhere {
                         .findFirst();
     }
 
-    /// The same if the machine can go on there now.
+    /// The replica, if its standby can take over now.
     private Optional<Replica> ready() {
         return find().filter(replica -> replica.status().state().equals("protected"));
     }
@@ -63,16 +64,16 @@ final class CopyElsewhere {
         return ready().isPresent();
     }
 
-    /// Has the machine go on there, and returns when it is not here any more.
+    /// Migrates the VM to its standby, and returns when it has left this node.
     ///
     /// @throws IOException in one line for people, if it stays
     void migrate(Duration patience) throws IOException {
-        ready().orElseThrow(() -> new IOException("it has no copy that is ready to go on"))
+        ready().orElseThrow(() -> new IOException("its standby is not ready"))
                 .migrate();
         long until = System.nanoTime() + patience.toNanos();
         while (find().isPresent()) {
             if (System.nanoTime() - until > 0) {
-                throw new IOException("the node of its copy does not take it; `ram status` tells more");
+                throw new IOException("its standby's node did not take over; see `ram status`");
             }
             LockSupport.parkNanos(BETWEEN.toNanos());
         }
@@ -82,7 +83,7 @@ final class CopyElsewhere {
     ///
     /// @throws IOException in one line for people, if there is none
     void make(Guest guest, Replication.Owner owner) throws IOException {
-        IOException last = new IOException("no other node can have a copy of it");
+        IOException last = new IOException("no other node can be its standby");
         List<PeerId> others = places.others();
         if (others.isEmpty()) {
             places.standbys(List.of());
@@ -92,7 +93,7 @@ final class CopyElsewhere {
                 // First, because it may take over as soon as it has a checkpoint.
                 places.standbys(List.of(other.toString()));
                 replication.get().replicate(guest, other, owner);
-                LOG.log(Level.INFO, "{0} gets a copy at {1}", machine, other);
+                LOG.log(Level.INFO, "{0} gets a standby on {1}", machine, other);
                 return;
             } catch (IOException e) {
                 last = e;
@@ -133,7 +134,7 @@ final class CopyElsewhere {
         switch (places.move(replica.backup(), isReplicated)) {
             case HAND_OVER -> {
                 if (!isFirst(replica)) {
-                    LOG.log(Level.INFO, "{0} goes to {1}, for the network has it there", machine, replica.backup());
+                    LOG.log(Level.INFO, "{0} migrates to {1}, where it is now scheduled", machine, replica.backup());
                     replica.migrate();
                 }
             }

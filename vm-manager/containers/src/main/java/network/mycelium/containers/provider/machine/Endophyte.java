@@ -27,13 +27,13 @@ import network.mycelium.ram.Standby;
 /// only while it is migrated. Thread-safe.
 public final class Endophyte implements Replication.Owner {
     private static final Logger LOG = System.getLogger(Endophyte.class.getName());
-    /// For the other node to get the fence, after a machine went on there.
+    /// How long the other node has to acquire the fencing lease after a migration.
     private static final Duration MOVED = Duration.ofSeconds(10);
     /// By then the component `ram` is loaded where it can be.
     private static final Duration RAM = Duration.ofSeconds(20);
     /// What waits for its state ends so long after this process.
     private static final Duration WAITING = Duration.ofSeconds(10);
-    /// To go on where the copy is, while this node has little time.
+    /// The timeout of a migration while this node is stopping.
     private static final Duration MOVE = Duration.ofSeconds(5);
     /// For a reloaded bundle to adopt a detached VM, which has neither disk nor network meanwhile.
     private static final Duration DETACHED = Duration.ofMinutes(1);
@@ -105,7 +105,7 @@ public final class Endophyte implements Replication.Owner {
         return right.token();
     }
 
-    /// Starts the machine if no other node has it, or gives the one that went on here.
+    /// Starts the VM if no other node has it, or returns the one that failed over to this node.
     ///
     /// @return empty while this node stands by
     /// @throws UnfitException if it cannot run here
@@ -177,7 +177,7 @@ public final class Endophyte implements Replication.Owner {
         if (first && machine == null) {
             engine.prepare(as);
         }
-        // One that has just crashed here goes on there.
+        // A VM that has just crashed here fails over to its standby.
         boolean hasCopy = elsewhere.isReady();
         synchronized (this) {
             prepared = true;
@@ -195,12 +195,12 @@ public final class Endophyte implements Replication.Owner {
         }
     }
 
-    /// Makes the same machine, to go on with it.
+    /// Creates the standby of the VM.
     synchronized Standby standby(byte[] description) throws IOException {
         if (!isWanted() || !prepared) {
             throw new IOException(name + " is not expected here now");
         } else if (machine != null || copy != null) {
-            throw new IOException(name + " has a machine here still");
+            throw new IOException(name + " still has a VM on this node");
         } else if (!Description.read(description).spec().equals(spec)) {
             throw new IOException(name + " is being changed");
         }
@@ -240,13 +240,13 @@ public final class Endophyte implements Replication.Owner {
         }
     }
 
-    /// Has the machine go on where its copy is, if it is to run here no more. Returns when it does or cannot.
+    /// Migrates the VM to its standby if it must leave this node. Returns when that has succeeded or failed.
     public void handOver() {
         if (leaving && elsewhere.isReady()) {
             try {
                 elsewhere.migrate(MOVE);
             } catch (IOException e) {
-                LOG.log(Level.WARNING, "{0} ends with this node: {1}", name, e.getMessage());
+                LOG.log(Level.WARNING, "{0} stops with this node: {1}", name, e.getMessage());
             }
         }
     }
@@ -332,7 +332,7 @@ public final class Endophyte implements Replication.Owner {
 
     @Override
     public void unprotected(String why) {
-        LOG.log(Level.INFO, "{0} goes on here without a copy: {1}", name, why);
+        LOG.log(Level.INFO, "{0} continues on this node without a standby: {1}", name, why);
     }
 
     @Override
@@ -357,8 +357,8 @@ public final class Endophyte implements Replication.Owner {
             }
             right.release();
         } catch (RuntimeFault e) {
-            // Its fence stays here, so that nobody starts another one; the watchdog goes on.
-            LOG.log(Level.WARNING, "{0} does not end here: {1}", name, e.getMessage());
+            // This node keeps the fencing lease, so that no other node starts the VM. The watchdog continues.
+            LOG.log(Level.WARNING, "{0} did not stop on this node: {1}", name, e.getMessage());
         }
     }
 
@@ -370,7 +370,7 @@ public final class Endophyte implements Replication.Owner {
         tasks.close();
         Machine left = machine;
         if (left != null) {
-            // It went on here at the last moment.
+            // It failed over to this node at the last moment.
             left.remove();
         }
         if (isUncopied()) {

@@ -39,7 +39,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class Endophytes implements GuestHost {
     private static final Logger LOG = System.getLogger(Endophytes.class.getName());
     private static final String RAM = "ram";
-    /// To go on where the copy is.
+    /// The timeout of a migration.
     private static final Duration MOVE = Duration.ofSeconds(10);
 
     private final Bundle node;
@@ -96,7 +96,7 @@ public final class Endophytes implements GuestHost {
         }
     }
 
-    /// Has all machines of this node go on where their copies are, and returns when they do or cannot.
+    /// Migrates all VMs of this node to their standbys. Returns when each has succeeded or failed.
     public void handOver() {
         List<Endophyte> here;
         synchronized (this) {
@@ -136,7 +136,7 @@ public final class Endophytes implements GuestHost {
         return there;
     }
 
-    /// Whether one of a deployment runs here, or waits here to go on.
+    /// Whether the deployment's VM or its standby is on this node.
     public synchronized boolean has(String instance) {
         Endophyte there = all.get(instance);
         return there != null && there.isHere();
@@ -167,12 +167,12 @@ public final class Endophytes implements GuestHost {
         return elsewhere(instance).flatMap(CopyElsewhere::find);
     }
 
-    /// Has a machine of this node go on where its copy is, and returns when it is not here any more.
+    /// Migrates a VM to its standby, and returns when it has left this node.
     ///
     /// @throws IOException in one line for people, if it stays
     public void migrate(String instance) throws IOException {
         elsewhere(instance)
-                .orElseThrow(() -> new IOException("it has no copy elsewhere"))
+                .orElseThrow(() -> new IOException("it has no standby"))
                 .migrate(MOVE);
     }
 
@@ -233,7 +233,7 @@ public final class Endophytes implements GuestHost {
         try {
             one.close(engine.leavesContainers());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "Something of a virtual machine is left: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "A resource of a VM was not released: {0}", e.getMessage());
         }
     }
 

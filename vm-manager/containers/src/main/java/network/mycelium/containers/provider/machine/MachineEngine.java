@@ -46,7 +46,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// What this node runs virtual machines with. It looks for a QEMU when the first one is wanted. Safe from any thread.
+/// What this node runs virtual machines with. It looks for a QEMU when the first one is wanted. Thread-safe.
 @Component(service = MachineEngine.class)
 public final class MachineEngine implements Host {
     private static final Logger LOG = System.getLogger(MachineEngine.class.getName());
@@ -54,7 +54,7 @@ public final class MachineEngine implements Host {
 
     /// A machine that is about to run here.
     ///
-    /// @param token when it begins to run, greater than that of whoever ran it before
+    /// @param token the fencing token at its start, greater than that of any earlier run
     /// @param shape what its container is beside that
     public record Wanted(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
         Claim claim() {
@@ -126,7 +126,7 @@ public final class MachineEngine implements Host {
             Engine.Parts parts = engine.parts();
             try {
                 Qemu qemu = Qemu.find(engine.home().resolve("qemu"), engine.settings(), Qemu.PROGRAM);
-                LOG.log(Level.INFO, "Virtual machines run by {0} with {1}", qemu.machine(), qemu.accelerator());
+                LOG.log(Level.INFO, "VMs run on {0} with {1}", qemu.machine(), qemu.accelerator());
                 machines = new Machines(parts.runtime(), sockets(), qemu, this);
             } catch (IOException e) {
                 throw new UnfitException(e.getMessage(), e);
@@ -246,10 +246,10 @@ public final class MachineEngine implements Host {
         return snapshots.take(machine, name, runs.spec().memoryBytes() + written, runs::snapshot);
     }
 
-    /// Has the next start of a machine go on from a snapshot. Until then it runs on, and its disk stays what it is.
+    /// Makes the next start of a VM resume from a snapshot. Until then, the VM and its disk are unaffected.
     ///
     /// @return completes with that start; exceptionally if the machine then started from its own disk
-    /// @throws IOException in one line for people, if it cannot go on from there
+    /// @throws IOException with a message for the operator, if the VM cannot resume from it
     public CompletableFuture<Void> restore(MachineSpec spec, String name)
             throws IOException, UnfitException, InterruptedException {
         Snapshot snapshot = snapshots.of(spec.name(), name);
@@ -265,8 +265,7 @@ public final class MachineEngine implements Host {
         return next.done();
     }
 
-    /// Ends a machine in the middle of what it does. Its next start on this node goes on from there, if that comes
-    /// soon. It still has to be removed.
+    /// Suspends a VM. Its next start on this node resumes it, if that comes soon. The caller must still remove the VM.
     public void suspend(Machine machine) throws IOException {
         MachineSpec spec = machine.spec();
         StoredDisk disk = primary(spec.name());
@@ -285,7 +284,7 @@ public final class MachineEngine implements Host {
         machine.leave();
     }
 
-    /// Whether its next start is to go on from a snapshot.
+    /// Whether its next start resumes from a snapshot.
     public boolean isRestored(String machine) {
         return restorations.containsKey(machine);
     }
@@ -334,7 +333,7 @@ public final class MachineEngine implements Host {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Nobody waits for it any more", e);
+            throw new IOException("The wait was interrupted", e);
         }
     }
 

@@ -39,7 +39,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /// The network of virtual machines on this node. It is there while the network has machines: any node may have clients
 /// of theirs. Nodes tell each other in the service directory which machines they run, and by which address their own
-/// programs speak with these. Safe from any thread.
+/// programs speak with these. Thread-safe.
 @Component(service = MachineNetwork.class)
 public final class MachineNetwork {
     private static final Logger LOG = System.getLogger(MachineNetwork.class.getName());
@@ -145,7 +145,7 @@ public final class MachineNetwork {
     ///
     /// @throws IOException in one line for people, if this node cannot reach them
     public synchronized void look(Set<InetAddress> directed) throws IOException {
-        // One that is withdrawn is reached until it has ended. Else its health checks fail, and it is started anew.
+        // A withdrawn VM stays reachable until it has stopped. Otherwise its health checks would fail and restart it.
         Set<InetAddress> wanted = new HashSet<>(directed);
         wanted.addAll(plugs);
         if (wanted.isEmpty()) {
@@ -199,7 +199,7 @@ public final class MachineNetwork {
             InetAddress address = InetAddress.ofLiteral(text);
             return NetworkSettings.NODES.contains(address) ? Optional.of(address) : Optional.empty();
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "{0} tells no address: {1}", node.node(), text);
+            LOG.log(Level.DEBUG, "{0} announces no address: {1}", node.node(), text);
             return Optional.empty();
         }
     }
@@ -240,7 +240,7 @@ public final class MachineNetwork {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Nobody waits for the network any more", e);
+            throw new IOException("The wait for the network was interrupted", e);
         }
     }
 
@@ -256,7 +256,7 @@ public final class MachineNetwork {
                 return next;
             }
         }
-        throw new IllegalStateException("All addresses of nodes among virtual machines are taken");
+        throw new IllegalStateException("The VM network has no free node address");
     }
 
     private OutputStream stream(String node) throws IOException {

@@ -17,7 +17,7 @@ import network.mycelium.files.AtomicFiles;
 
 /// Snapshots of virtual machines on this node's disk. They stand beside their machine's disk, and go with it.
 ///
-/// Safe from any thread; one is taken at a time.
+/// Thread-safe; one is taken at a time.
 public final class MachineSnapshots {
     private static final Logger LOG = System.getLogger(MachineSnapshots.class.getName());
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,62}");
@@ -28,7 +28,7 @@ public final class MachineSnapshots {
     private final Path home;
     private final LongSupplier limit;
 
-    /// Makes a snapshot in a folder that is not there yet.
+    /// Writes a snapshot to a directory that does not exist yet.
     interface Taking {
         Snapshot into(Path folder) throws IOException;
     }
@@ -44,7 +44,7 @@ public final class MachineSnapshots {
     public static String checked(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "A snapshot's name has 1 to 63 letters, digits, '-' and '_', as before-update; not \"%s\"."
+                    "Invalid snapshot name \"%s\": expected 1 to 63 letters, digits, '-' and '_', such as before-update."
                             .formatted(name));
         }
         return name;
@@ -63,7 +63,7 @@ public final class MachineSnapshots {
                         .map(MachineSnapshots::content)
                         .equals(spec.cloudInit().map(MachineSnapshots::content))) {
             throw new IOException(
-                    "the snapshot is of a machine with %d MiB, %d processors, or other keys or user data: deploy it so first"
+                    "the snapshot is of a VM with %d MiB, %d CPUs, or other keys or user data: deploy those first"
                             .formatted(then.memoryBytes() >> 20, then.processors()));
         }
     }

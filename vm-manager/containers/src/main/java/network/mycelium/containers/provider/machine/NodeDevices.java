@@ -86,7 +86,7 @@ final class NodeDevices implements Devices {
     @Override
     public synchronized GuestOutput output() {
         if (plug == null) {
-            throw new IllegalStateException("The machine does not run yet");
+            throw new IllegalStateException("The VM is not running yet");
         }
         return plug.link();
     }

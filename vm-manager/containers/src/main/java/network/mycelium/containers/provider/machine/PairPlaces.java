@@ -12,7 +12,7 @@ import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.libp2p.PeerId;
 
-/// Where the network has the two nodes of a machine, as this one sees it. Safe from any thread.
+/// Where the network has the two nodes of a machine, as this one sees it. Thread-safe.
 ///
 /// A node that was away comes back with its place, while another one has the copy by then. So nobody gives up what it
 /// has at once: the node without a copy says that it is one too many, and is no longer chosen.
@@ -27,7 +27,7 @@ final class PairPlaces {
     /// What brings a machine and its copy to where the network wants them.
     enum Move {
         NONE,
-        /// It goes on where its copy is.
+        /// The VM migrates to its standby.
         HAND_OVER,
         /// Another node gets the copy, or none does.
         COPY_ELSEWHERE

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.mycelium.containers.machines.qemu.Snapshot;
 
-/// What the next start of a machine is to go on from.
+/// The snapshot from which the next start of a VM resumes.
 ///
 /// @param disk that it had then
 /// @param until by `System.nanoTime`; later it is of no use

@@ -8,7 +8,7 @@ import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingException;
 
 /// The right of this node to run one machine that has a copy elsewhere: the fence of its deployment, or that of its
-/// copies (docs/adr/0036). Safe from any thread; what takes a fence may take seconds.
+/// copies (docs/adr/0036). Thread-safe; what takes a fence may take seconds.
 final class VmFence {
     /// So often the fence of the copies is asked for in vain before that of the deployment is left to who has it. This
     /// node itself may be about to have it.
@@ -39,7 +39,7 @@ final class VmFence {
         this.ofCopies = "ram/" + machine;
     }
 
-    /// Takes it to start the machine from its disk, which nobody may do while a copy of it goes on.
+    /// Acquires the lease to start the VM from its disk, which is forbidden while a standby takes over.
     ///
     /// @return false if another node runs it
     /// @throws IOException if nobody can say now
@@ -78,7 +78,7 @@ final class VmFence {
         refusals = 0;
     }
 
-    /// A copy goes on here: by the fence that its pair took, or with the other node's consent.
+    /// A standby takes over here: under the lease that its pair acquired, or with the other node's consent.
     ///
     /// @throws IOException if it must not
     void goOn() throws IOException {
@@ -130,7 +130,7 @@ final class VmFence {
             if (e.kind() == FencingException.Kind.HELD) {
                 return Optional.empty();
             }
-            throw new IOException("It must run once: " + e.getMessage(), e);
+            throw new IOException("It requires a fencing lease: " + e.getMessage(), e);
         }
     }
 

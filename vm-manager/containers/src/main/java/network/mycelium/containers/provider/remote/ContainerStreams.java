@@ -23,8 +23,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// Operators of other nodes at this one's containers: whoever has standard access reads logs, whoever has full access
-/// runs programs, which goes on record.
+/// Serves requests of other nodes for this node's containers. Logs and status require standard access. Running a
+/// program requires full access, and is recorded in the audit log.
 @Component(property = ProtocolHandler.PROTOCOL + "=" + Reach.PROTOCOL)
 public final class ContainerStreams implements ProtocolHandler {
     private static final Logger LOG = System.getLogger(ContainerStreams.class.getName());
@@ -71,10 +71,10 @@ public final class ContainerStreams implements ProtocolHandler {
             throws IOException, RuntimeFault, IdentityException, InterruptedException {
         Member caller = identity.member(stream.peer())
                 .filter(member -> !member.revoked())
-                .orElseThrow(() -> new RuntimeFault("Only members of the network reach containers"));
+                .orElseThrow(() -> new RuntimeFault("Only members of the network may access containers"));
         Access least = request.changes() ? Access.FULL : Access.STANDARD;
         if (caller.access().compareTo(least) < 0) {
-            throw new RuntimeFault("That takes %s access, and %s has %s."
+            throw new RuntimeFault("This requires %s access, and %s has %s."
                     .formatted(least.text(), caller.name(), caller.access().text()));
         }
         try (var input = new PipedInputStream(1 << 16);
@@ -99,7 +99,7 @@ public final class ContainerStreams implements ProtocolHandler {
         }
     }
 
-    /// Of a caller, who may go away before what he asked for has ended.
+    /// Watches a caller, which may disconnect before its request has completed.
     private static final class Watch {
         private final Thread work;
         private boolean over;
@@ -108,7 +108,7 @@ public final class ContainerStreams implements ProtocolHandler {
             this.work = work;
         }
 
-        /// Passes on what he sends until his stream ends, and ends the work if that is too early.
+        /// Forwards the caller's input until its stream ends, and interrupts the work if that is too early.
         void read(InputStream in, OutputStream program, Window window) {
             try (program) {
                 while (true) {
@@ -128,8 +128,8 @@ public final class ContainerStreams implements ProtocolHandler {
             }
         }
 
-        /// Nothing is read while the program does not take what came before. So he is sent nothing now and then, which
-        /// fails when he has gone.
+        /// No input is read while the program's input is full. So an empty frame is sent periodically, which fails once
+        /// the caller has disconnected.
         void ask(OutputStream out) {
             try {
                 while (!isOverSoon()) {

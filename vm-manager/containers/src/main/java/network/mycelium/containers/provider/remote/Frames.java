@@ -17,7 +17,7 @@ final class Frames {
     static final int EXIT = 3;
     /// Why it was not done, as text; nothing follows.
     static final int FAULT = 4;
-    /// From the caller: columns and rows of his terminal, two bytes each.
+    /// From the caller: the columns and rows of its terminal, two bytes each.
     static final int SIZE = 5;
 
     static final int MOST = 0xffff;

@@ -4,9 +4,9 @@ import java.io.OutputStream;
 import java.util.List;
 import network.mycelium.containers.runtime.RuntimeFault;
 
-/// The virtual machines of this node, for what containers cannot do. A service; safe from any thread.
+/// The virtual machines of this node, for what containers cannot do. A service; thread-safe.
 public interface LocalMachines {
-    /// Does what is asked, and goes on with it when the caller goes.
+    /// Runs an operation, which continues if the caller disconnects.
     ///
     /// @param deployment empty: all of them
     /// @param order its words, as [Request#machine] has them

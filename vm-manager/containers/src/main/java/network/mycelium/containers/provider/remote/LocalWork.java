@@ -54,7 +54,7 @@ final class LocalWork {
         }
         Container container = containers
                 .find(request.container())
-                .orElseThrow(() -> new RuntimeFault("There is no container %s on this node; `container list` shows all"
+                .orElseThrow(() -> new RuntimeFault("There is no container %s on this node. See `container list`"
                         .formatted(request.container())));
         if (request.status()) {
             caller.out().write(TaskReport.of(container).toBytes());
@@ -93,7 +93,7 @@ final class LocalWork {
         try {
             while (true) {
                 Optional<Container> now = containers.find(request.container());
-                // One that began anew under its name writes to the same log.
+                // A container that restarted under the same ID writes to the same log.
                 if (now.isPresent() && !now.get().id().equals(last)) {
                     if (log != null) {
                         log.close();
@@ -122,7 +122,7 @@ final class LocalWork {
     private static int attach(Container container, Streams caller) throws RuntimeFault, IOException {
         if (!(container instanceof ExternalContainer) && !container.spec().input()) {
             throw new RuntimeFault(
-                    "%s reads nothing that is typed: that takes \"input\": true in its deployment; `container logs -f` shows what it writes"
+                    "%s has no standard input. Set \"input\": true in its deployment, or follow its output with `container logs -f`"
                             .formatted(container.id()));
         }
         try (Attached attached = container.attach()) {
@@ -162,7 +162,7 @@ final class LocalWork {
                     to.close();
                 }
             } catch (IOException e) {
-                // Whoever wrote or read has gone; the program's end tells the rest.
+                // One side has closed its stream. The exit code reports the outcome.
                 LOG.log(Level.DEBUG, "a program's {0} ended: {1}", name, e.getMessage());
             }
         });

@@ -31,10 +31,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// What operators have the virtual machines of this node do. Safe from any thread.
+/// What operators have the virtual machines of this node do. Thread-safe.
 @Component(service = LocalMachines.class)
 public final class MachineOrders implements LocalMachines {
-    /// For a machine that ends, and goes on from a snapshot.
+    /// The timeout for a VM to stop and resume from a snapshot.
     private static final Duration RESTORED = Duration.ofMinutes(2);
 
     private final Director director;
@@ -106,7 +106,7 @@ public final class MachineOrders implements LocalMachines {
                 disks.delete(instance, name);
                 yield Map.of();
             }
-            default -> throw new IOException("This node's version knows no `vm %s`".formatted(order.getFirst()));
+            default -> throw new IOException("This node's version does not support `vm %s`. Upgrade it".formatted(order.getFirst()));
         };
     }
 
@@ -139,7 +139,7 @@ public final class MachineOrders implements LocalMachines {
         return machines().stream()
                 .filter(each -> each.instance().equals(instance))
                 .findFirst()
-                .orElseThrow(() -> new IOException("there is no virtual machine " + instance));
+                .orElseThrow(() -> new IOException("there is no VM " + instance));
     }
 
     private Object snapshot(Deployment deployment, String name) throws Exception {
@@ -166,7 +166,7 @@ public final class MachineOrders implements LocalMachines {
         return told;
     }
 
-    /// The machine starts anew, and goes on from there instead of from its disk.
+    /// Restarts the VM from the snapshot instead of its disk.
     private void restore(Deployment deployment, String name) throws Exception {
         MachineSpec spec = engine.spec(deployment);
         CompletableFuture<Void> restored = engine.restore(spec, name);
@@ -177,11 +177,11 @@ public final class MachineOrders implements LocalMachines {
             restored.get(RESTORED.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IOException(
-                    "it started from its own disk, for the snapshot failed: "
+                    "it started from its own disk, because the snapshot failed: "
                             + e.getCause().getMessage(),
                     e);
         } catch (TimeoutException e) {
-            throw new IOException("it does not start: `container list` on its node tells why", e);
+            throw new IOException("it does not start; run `container list` on its node for the reason", e);
         } finally {
             engine.forgetRestoration(spec);
         }

@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// Asks something of a container, wherever it is. Safe from any thread.
+/// Asks something of a container, wherever it is. Thread-safe.
 @Component(service = Reach.class)
 public final class Reach {
     static final String PROTOCOL = "/mycelium/container/1";
@@ -79,7 +79,7 @@ public final class Reach {
             done = true;
             return code;
         } catch (EOFException e) {
-            throw new IOException("The node went away before it had answered", e);
+            throw new IOException("The node disconnected before it responded", e);
         } finally {
             if (typing != null) {
                 typing.interrupt();
@@ -108,7 +108,7 @@ public final class Reach {
                     return frame.number();
                 }
                 case Frames.FAULT -> throw new RuntimeFault(new String(frame.data(), StandardCharsets.UTF_8));
-                default -> throw new IOException("The node answers what this one does not understand");
+                default -> throw new IOException("The node sent a frame of an unknown kind");
             }
         }
     }

@@ -110,7 +110,7 @@ public record Request(
                 || !command.stream().allMatch(String.class::isInstance)
                 || !(fields.get("tail") instanceof Long tail)
                 || !(fields.get("follow") instanceof Boolean follow)) {
-            throw new IllegalArgumentException("This asks nothing of a container");
+            throw new IllegalArgumentException("Invalid container request");
         }
         return new Request(
                 container,
@@ -140,7 +140,7 @@ public record Request(
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("This is no time: " + text, e);
+            throw new IllegalArgumentException("Invalid time: " + text, e);
         }
     }
 }

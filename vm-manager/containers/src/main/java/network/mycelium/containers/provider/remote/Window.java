@@ -3,8 +3,8 @@ package network.mycelium.containers.provider.remote;
 import java.util.function.Consumer;
 import network.mycelium.node.login.LoginPlace.Screen;
 
-/// The size of a caller's terminal on its way to the program there, which may begin later than that changes. Safe from
-/// any thread.
+/// The size of a caller's terminal on its way to the program there, which may begin later than that changes.
+/// Thread-safe.
 public final class Window implements Consumer<Screen> {
     private Consumer<Screen> program;
     private Screen now;

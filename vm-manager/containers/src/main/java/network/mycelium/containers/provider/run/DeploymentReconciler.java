@@ -105,7 +105,7 @@ final class DeploymentReconciler {
         notifyAll();
     }
 
-    /// Has the container started anew, or stay stopped until that.
+    /// Restarts the container, or stops it until the next call.
     synchronized void restart(boolean stopped) {
         stale = true;
         held = stopped;
@@ -200,14 +200,14 @@ final class DeploymentReconciler {
         return !ending;
     }
 
-    /// What ran before this process began goes on.
+    /// Adopts the containers that ran before this process started.
     private void adopt() throws InterruptedException {
         try {
             during(() -> launcher.found(instance)).forEach(this::adopt);
         } catch (InterruptedException e) {
             throwIfEnding(e);
         } catch (Exception e) {
-            LOG.log(Level.DEBUG, "nothing runs here", e);
+            LOG.log(Level.DEBUG, "No containers to adopt", e);
         }
     }
 
@@ -222,9 +222,9 @@ final class DeploymentReconciler {
         try {
             Deployment deployment = Document.parse(document).deployment();
             running.add(new Running(launcher.adopt(container, deployment, this::restartTask)));
-            LOG.log(Level.INFO, "{0} runs on in {1}", instance, container.id());
+            LOG.log(Level.INFO, "Adopted the container {1} of {0}", instance, container.id());
         } catch (Exception e) {
-            LOG.log(Level.WARNING, "{0} starts anew: {1}", instance, e.getMessage());
+            LOG.log(Level.WARNING, "Restarting {0}: {1}", instance, e.getMessage());
         }
     }
 
@@ -294,7 +294,7 @@ final class DeploymentReconciler {
             return failed(State.UNFIT, e, document);
         } catch (LinkageError e) {
             // Else nobody would ever hear why it does not start.
-            return failed(State.FAILED, new IllegalStateException("A part of this node is missing: " + e, e), document);
+            return failed(State.FAILED, new IllegalStateException("A class is missing on this node: " + e, e), document);
         } catch (Exception | StackOverflowError e) {
             return failed(State.FAILED, e, document);
         }
@@ -342,7 +342,7 @@ final class DeploymentReconciler {
     }
 
     private Duration failed(State state, Throwable e, String document) {
-        LOG.log(Level.DEBUG, "as it was", e);
+        LOG.log(Level.DEBUG, "The start failed", e);
         return failed(state, e.getMessage() == null ? e.toString() : e.getMessage(), document);
     }
 
@@ -350,7 +350,7 @@ final class DeploymentReconciler {
         Duration delay = BACKOFF.delay(failures++);
         retry = System.nanoTime() + delay.toNanos();
         if (!problem.equals(health.problem())) {
-            LOG.log(Level.WARNING, "{0} does not start here: {1}", instance, problem);
+            LOG.log(Level.WARNING, "{0} cannot start on this node: {1}", instance, problem);
         }
         health = new Health(state, problem, document);
         return delay;
@@ -360,7 +360,7 @@ final class DeploymentReconciler {
         Health found = Verdict.of(current, document);
         current.serve(Verdict.isReady(current), replicas.directory());
         if (Verdict.isOver(current)) {
-            // A fence that ended, or an operator of the machine: whoever should run begins anew.
+            // Its lease expired, its task exited, or the host's operator stopped it. It must run, so it restarts.
             drain.withdraw(List.of(current), Duration.ZERO);
             return failed(State.FAILED, found.problem(), document);
         }

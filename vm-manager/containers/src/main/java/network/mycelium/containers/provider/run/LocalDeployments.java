@@ -38,7 +38,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// All that is deployed to this node. Safe from any thread.
+/// All that is deployed to this node. Thread-safe.
 @Component(
         service = {LocalDeployments.class, InstanceHealth.class, LocalContainers.class},
         immediate = true)
@@ -126,7 +126,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
             List<String> left = engine.orphans();
             for (Container container : parts.runtime().containers()) {
                 if (left.contains(container.id())) {
-                    LOG.log(Level.INFO, "{0} is not wanted here any more", container.id());
+                    LOG.log(Level.INFO, "Removing {0}, which is no longer scheduled on this node", container.id());
                     container.remove();
                     engine.adopted(container.id()).ifPresent(unpacked -> unpacked.close());
                     Optional.ofNullable(parts.network().attachments().get(container.id()))
@@ -134,9 +134,9 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
                 }
             }
         } catch (UnfitException e) {
-            LOG.log(Level.DEBUG, "Nothing is left where nothing runs", e);
+            LOG.log(Level.DEBUG, "No orphaned containers, because the runtime is unavailable", e);
         } catch (RuntimeFault e) {
-            LOG.log(Level.WARNING, "A container that nobody wants is left: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "An orphaned container was not removed: {0}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -144,7 +144,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
 
     private void happened(Event event) {
         if (event.kind() == Event.Kind.OUT_OF_MEMORY) {
-            LOG.log(Level.WARNING, "{0} wanted more memory than it may have: {1}", event.container(), event.detail());
+            LOG.log(Level.WARNING, "{0} exceeded its memory limit: {1}", event.container(), event.detail());
         }
         all.values().stream()
                 .filter(here -> here.running().stream()
@@ -210,7 +210,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
                 .toList();
     }
 
-    /// Has a deployment's container of this node started anew.
+    /// Restarts a deployment's container on this node.
     ///
     /// @param stopped whether it stays stopped until the next call
     /// @return false if there is none

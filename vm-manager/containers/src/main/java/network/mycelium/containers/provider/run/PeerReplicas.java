@@ -14,7 +14,7 @@ import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directory.AnnouncedReplica;
 import network.mycelium.spores.service.Directory;
 
-/// What the replicas of a deployment on other nodes mean to that on this one. Safe from any thread.
+/// What the replicas of a deployment on other nodes mean to that on this one. Thread-safe.
 final class PeerReplicas {
     private final Directory directory;
     private final Director director;

@@ -25,7 +25,7 @@ final class Verdict {
         }
         boolean ended = container.state() == Container.State.ENDED;
         if (container.exitCode() == 0 && isDone(running)) {
-            return new Health(State.HEALTHY, "it has done its work", document);
+            return new Health(State.HEALTHY, "completed", document);
         }
         // One that ended waits for its restart, which may help.
         boolean failing = container.state() == Container.State.RUNNING && container.condition() == Condition.UNHEALTHY;

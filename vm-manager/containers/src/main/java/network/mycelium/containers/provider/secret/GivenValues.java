@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// Gives containers of this node the secrets and the configuration that their deployments name, and replaces them when
-/// the network says others. They are in memory alone, never on a disk. Safe from any thread.
+/// the network says others. They are in memory alone, never on a disk. Thread-safe.
 @Component(service = GivenValues.class)
 public final class GivenValues {
     /// Of all containers of a node.
@@ -45,7 +45,7 @@ public final class GivenValues {
         this(root(context.getProperty("mycelium.home")), sealed);
     }
 
-    /// Another one for each node of a machine, and the same after a restart: containers go on meanwhile.
+    /// Differs for each node of a host, and is the same after a restart, because containers outlive the node's process.
     private static Path root(String home) {
         return Path.of(
                 "/run/mycelium",

@@ -30,7 +30,7 @@ final class HandedValues implements Handed {
     private List<Mount> mounts = List.of();
     private boolean closed;
 
-    /// @param folder in memory, of this container alone
+    /// @param folder an in-memory directory of this container alone
     HandedValues(
             Deployment deployment, SealedStatements sealed, Path folder, Consumer<Change> changed, Runnable onClose) {
         this.deployment = deployment;
@@ -68,7 +68,7 @@ final class HandedValues implements Handed {
                     return;
                 }
             } catch (IOException | IdentityException e) {
-                LOG.log(Level.WARNING, "{0} keeps what it was given: {1}", deployment.instance(), e.getMessage());
+                LOG.log(Level.WARNING, "{0} keeps its current secrets and configuration: {1}", deployment.instance(), e.getMessage());
                 return;
             }
         }
@@ -124,7 +124,7 @@ final class HandedValues implements Handed {
             } catch (IOException e) {
                 LOG.log(
                         Level.WARNING,
-                        "what {0} was given is still in memory: {1}",
+                        "The secrets of {0} are still in memory: {1}",
                         deployment.instance(),
                         e.toString());
             }

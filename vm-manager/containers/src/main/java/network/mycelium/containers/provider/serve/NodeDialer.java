@@ -14,7 +14,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 
-/// Opens streams to replicas on other nodes, on the connections that are there. Safe from any thread.
+/// Opens streams to replicas on other nodes, on the connections that are there. Thread-safe.
 record NodeDialer(Host host) implements Dialer {
     static final String PROTOCOL = "/mycelium/tcp/1";
 
@@ -26,7 +26,7 @@ record NodeDialer(Host host) implements Dialer {
         return new StreamBytes(stream);
     }
 
-    /// Whoever is not connected may be out of reach, which takes long to find out.
+    /// A peer that is not connected may be unreachable, which takes long to detect.
     private Stream dial(PeerId peer, Duration limit) throws IOException {
         var dialled = new CompletableFuture<Stream>();
         Thread thread = Thread.ofVirtual().name("dial-" + peer.brief()).start(() -> {
@@ -43,15 +43,15 @@ record NodeDialer(Host host) implements Dialer {
             return dialled.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException(
-                    "%s is not reached: %s".formatted(peer.brief(), e.getCause().getMessage()), e);
+                    "%s is unreachable: %s".formatted(peer.brief(), e.getCause().getMessage()), e);
         } catch (TimeoutException | InterruptedException e) {
             dialled.cancel(false);
             thread.interrupt();
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("Nobody waits for " + peer.brief());
+                throw new InterruptedIOException("Interrupted while connecting to " + peer.brief());
             }
-            throw new IOException("%s is not reached within %d ms".formatted(peer.brief(), limit.toMillis()), e);
+            throw new IOException("%s did not respond within %d ms".formatted(peer.brief(), limit.toMillis()), e);
         }
     }
 }

@@ -9,7 +9,7 @@ import network.mycelium.component.Director.NodeReport;
 import network.mycelium.node.status.StatusLine;
 import org.osgi.service.component.annotations.Component;
 
-/// How busy this node's processors are, told to all members: endpoints that select by load go by it.
+/// Publishes this node's CPU load to all members, for endpoints that select by load.
 @Component
 public final class NodeLoad implements StatusLine {
     private static final String NAME = "load";

@@ -44,8 +44,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 
-/// The services of the network at their addresses on this node: as directed, with the replicas that are heard of. Safe
-/// from any thread.
+/// The services of the network at their addresses on this node: as directed, with the replicas that are heard of.
+/// Thread-safe.
 @Component(service = Services.class, immediate = true, configurationPid = ContainersConfig.PID)
 public final class Services {
     private static final Logger LOG = System.getLogger(Services.class.getName());
@@ -109,7 +109,7 @@ public final class Services {
         thread.start();
     }
 
-    /// Connections go on, whatever changes.
+    /// Open connections are unaffected.
     @Modified
     public void modified(ContainersConfig config) {
         domain = config.domain();
@@ -130,7 +130,7 @@ public final class Services {
                 try {
                     refresh(gateway.isPresent());
                 } catch (RuntimeException e) {
-                    LOG.log(Level.WARNING, "Services stay as they were", e);
+                    LOG.log(Level.WARNING, "Services were not updated", e);
                 }
                 if (news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
                     news.drainPermits();
@@ -148,7 +148,7 @@ public final class Services {
         try {
             return Optional.of(engine.parts().network().gateway());
         } catch (UnfitException e) {
-            LOG.log(Level.WARNING, "No service is reached from this node: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "Services are unreachable from this node: {0}", e.getMessage());
             return Optional.empty();
         }
     }
@@ -214,7 +214,7 @@ public final class Services {
         } catch (IOException e) {
             problem = Optional.of(e.getMessage());
             if (!problem.equals(machinesProblem)) {
-                LOG.log(Level.WARNING, "No virtual machine is reached from this node: {0}", e.getMessage());
+                LOG.log(Level.WARNING, "VMs are unreachable from this node: {0}", e.getMessage());
             }
         }
         machinesProblem = problem;
@@ -228,7 +228,7 @@ public final class Services {
             return Optional.of(new Dns(new DnsSettings(usual.address(), ending, usual.resolvers())));
         } catch (IOException | IllegalArgumentException e) {
             namesProblem = Optional.of(e.getMessage());
-            LOG.log(Level.WARNING, "Containers here find no names: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "DNS is unavailable to this node's containers: {0}", e.getMessage());
             return Optional.empty();
         }
     }
@@ -280,7 +280,7 @@ public final class Services {
     public Map<String, String> problems() {
         Map<String, String> problems = new TreeMap<>(endpoints.problems());
         namesProblem.ifPresent(why -> problems.put("any name", why));
-        machinesProblem.ifPresent(why -> problems.put("any virtual machine", why));
+        machinesProblem.ifPresent(why -> problems.put("any VM", why));
         return problems;
     }
 

@@ -46,7 +46,7 @@ public final class ContainerLogins implements LoginPlace {
     public Login begin(String name, String command, Optional<Screen> screen) throws IOException {
         Container container = containers
                 .find(name)
-                .orElseThrow(() -> new IOException("The container %s has just gone.".formatted(name)));
+                .orElseThrow(() -> new IOException("The container %s was removed.".formatted(name)));
         var what = new ExecSpec(
                 List.of(SHELL, "-c", command.isEmpty() ? BEST : command),
                 screen.map(s -> Map.of("TERM", s.type())).orElse(Map.of()),
@@ -57,7 +57,7 @@ public final class ContainerLogins implements LoginPlace {
             return new ContainerLogin(container.exec(what));
         } catch (RuntimeFault e) {
             throw new IOException(
-                    "Nobody can log in to %s, maybe since its image has no %s: %s"
+                    "Cannot log in to %s. Check that its image has %s: %s"
                             .formatted(name, SHELL, e.getMessage()),
                     e);
         }

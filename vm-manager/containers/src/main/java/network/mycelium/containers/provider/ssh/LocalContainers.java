@@ -3,7 +3,7 @@ package network.mycelium.containers.provider.ssh;
 import java.util.Optional;
 import network.mycelium.containers.runtime.Container;
 
-/// The containers that run on this node. A service; safe from any thread.
+/// The containers that run on this node. A service; thread-safe.
 public interface LocalContainers {
     /// One that runs, by its id or by the deployment that it is of; of several the first. It must not block.
     Optional<Container> find(String name);

@@ -51,7 +51,7 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                 .filter(each -> each.state() == State.HEALTHY)
                 .count();
         return engine.problem()
-                .orElseGet(() -> "%d of %d serve, %d services are known"
+                .orElseGet(() -> "%d of %d ready, %d services"
                         .formatted(
                                 healthy,
                                 deployments.instances().size(),
@@ -63,13 +63,13 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
         List<Problem> problems = new ArrayList<>();
         engine.problem()
                 .ifPresent(why -> problems.add(new Problem(
-                        "this node runs no containers: " + why,
-                        "see `component info containers` for what that takes; others run them meanwhile")));
+                        "this node cannot run containers: " + why,
+                        "see `component info containers` for the requirements; other nodes run the containers meanwhile")));
         deployments.instances().forEach((instance, health) -> {
             if (health.state() == State.FAILED || health.state() == State.UNFIT) {
                 problems.add(new Problem(
-                        "%s does not serve here: %s".formatted(instance, health.problem()),
-                        "look at `container logs %s`".formatted(instance)));
+                        "%s is not ready on this node: %s".formatted(instance, health.problem()),
+                        "see `container logs %s`".formatted(instance)));
             }
         });
         deployments
@@ -81,11 +81,11 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                 .problems()
                 .forEach((instance, why) -> problems.add(new Problem(
                         "%s would not survive this node: %s".formatted(instance, why),
-                        "a copy is tried again and again; `ram status` shows those that there are")));
+                        "the node keeps trying to create a standby; see `ram status`")));
         services.problems()
                 .forEach((service, why) -> problems.add(new Problem(
-                        "%s is not reached from this node: %s".formatted(service, why),
-                        "look who else uses that address or port on this machine")));
+                        "%s is unreachable from this node: %s".formatted(service, why),
+                        "check whether another process on this host uses that address or port")));
         return new Finding(value().toString(), problems);
     }
 
@@ -113,19 +113,19 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
             failures.add(new Sample("", label, usage.failures()));
         });
         return List.of(
-                new Metric("mycelium_container_memory_bytes", Type.GAUGE, "What containers use.", memory),
+                new Metric("mycelium_container_memory_bytes", Type.GAUGE, "Memory that a container uses.", memory),
                 new Metric(
                         "mycelium_container_processor_seconds_total",
                         Type.COUNTER,
-                        "Time of processors that containers took since their start.",
+                        "CPU time of a container since its start.",
                         processors),
                 new Metric(
                         "mycelium_container_out_of_memory_total",
                         Type.COUNTER,
-                        "Programs that wanted more memory than their container may have.",
+                        "Processes killed for exceeding their container's memory limit.",
                         killed),
                 new Metric("mycelium_container_restarts_total", Type.COUNTER, "Restarts of containers.", restarts),
-                new Metric("mycelium_service_connections", Type.GAUGE, "Open on this node.", connections),
+                new Metric("mycelium_service_connections", Type.GAUGE, "Open connections to a service on this node.", connections),
                 new Metric(
                         "mycelium_service_failures_total",
                         Type.COUNTER,
@@ -134,7 +134,7 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                 new Metric(
                         "mycelium_service_bytes_total",
                         Type.COUNTER,
-                        "Carried by this node for services, in both directions.",
+                        "Bytes that this node proxied for services, in both directions.",
                         List.of(new Sample("", Map.of(), services.bytes()))));
     }
 }

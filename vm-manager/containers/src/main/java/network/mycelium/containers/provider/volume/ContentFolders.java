@@ -13,9 +13,8 @@ import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Files and folders of the network's storage, by their CIDs, as containers read them: on this node's disk while one
-/// does.
-/// Safe from any thread.
+/// IPFS files and directories that containers mount by CID. They stay on this node's disk while a container uses them.
+/// Thread-safe.
 final class ContentFolders {
     private final Path folder;
     /// How many use each; guarded by this.
@@ -37,13 +36,13 @@ final class ContentFolders {
     synchronized Mount hold(ContentStore contents, Volume volume, List<End> ends) throws IOException {
         String cid = volume.source();
         if (!volume.readOnly()) {
-            throw new IOException("The content %s never changes: mount it read-only".formatted(cid));
+            throw new IOException("The content %s is immutable: mount it read-only".formatted(cid));
         }
         Path content = folder.resolve(cid);
         if (!Files.exists(content)) {
             if (contents == null) {
                 throw new IOException(
-                        "The content %s takes the component ipfs on each node that runs the container".formatted(cid));
+                        "The content %s requires the component ipfs on each node that runs the container".formatted(cid));
             }
             Files.createDirectories(folder);
             contents.writeTo("/ipfs/" + cid, content);

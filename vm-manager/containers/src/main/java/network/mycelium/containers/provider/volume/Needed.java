@@ -15,7 +15,7 @@ interface Needed<T> {
             T there = service.get();
             if (there == null) {
                 throw new IOException(
-                        "The volume %s is the network's, which takes the components ipfs and spores on each node that runs it"
+                        "The network volume %s requires the components ipfs and spores on each node that runs it"
                                 .formatted(volume));
             }
             return there;

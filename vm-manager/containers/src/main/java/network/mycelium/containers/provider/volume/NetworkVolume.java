@@ -54,7 +54,7 @@ record NetworkVolume(
                 claim.unsaved(node);
             } else if (!new OwnArchives(data).known().contains(archives.getFirst())) {
                 if (runs) {
-                    throw new IOException("another node has gone on with the volume " + name);
+                    throw new IOException("another node has taken over the volume " + name);
                 }
                 var restorer = new Restorer(name, key, store, storage, isCopied);
                 claim.begin(restorer.restore(data, archives, claim.passedOver()));
@@ -71,7 +71,7 @@ record NetworkVolume(
             });
             return new Mount(data, volume.target(), volume.readOnly(), false);
         } catch (CoordinationException e) {
-            throw new IOException("The volume %s cannot be had now: %s".formatted(volume.source(), e.getMessage()), e);
+            throw new IOException("The volume %s is unavailable: %s".formatted(volume.source(), e.getMessage()), e);
         }
     }
 

@@ -239,7 +239,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         try {
             return states.acquire(Directed.COMPONENT + "/" + instance).start() == StateBinding.Start.EXISTING;
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} does not belong here any more: {1}", instance, e.getMessage());
+            LOG.log(Level.DEBUG, "{0} is no longer bound to this node: {1}", instance, e.getMessage());
             return false;
         }
     }

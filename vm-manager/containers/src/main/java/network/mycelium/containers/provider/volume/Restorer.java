@@ -42,7 +42,7 @@ record Restorer(
             }
             ContentStore storage = contents.get();
             try {
-                // Whoever saved it may be gone soon.
+                // The node that saved it may leave soon.
                 storage.pin(Cid.parse(cid));
             } catch (IOException e) {
                 if (e instanceof InterruptedIOException
@@ -52,7 +52,7 @@ record Restorer(
                 if (isCopied.test(Cid.parse(cid))) {
                     throw unusable(cid, e);
                 }
-                LOG.log(Level.WARNING, "{0} cannot begin with {1}: {2}", name, cid, e.getMessage());
+                LOG.log(Level.WARNING, "{0} cannot be restored from {1}: {2}", name, cid, e.getMessage());
                 last = e;
                 continue;
             }
@@ -112,7 +112,7 @@ record Restorer(
         store.open(name, key);
         aside.ifPresent(there -> LOG.log(
                 Level.WARNING,
-                "Another node has gone on with {0}. What was written to it here last, and no other node has, is in the volume {1}; `volume remove {1}` deletes it",
+                "Another node has taken over {0}. The last writes on this node exist only in the volume {1}; `volume remove {1}` deletes it",
                 name,
                 there));
     }

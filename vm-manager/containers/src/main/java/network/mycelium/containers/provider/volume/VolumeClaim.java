@@ -32,7 +32,7 @@ final class VolumeClaim implements AutoCloseable {
     private static final String UNSAVED = "unsaved ";
     /// Follows the holder if there is a save without its last writes. The CID of that save follows.
     private static final String AFTER = " after ";
-    /// Begins an archive that the next holder could not get, and so went on without.
+    /// The prefix of an archive that the next holder could not load, and therefore skipped.
     private static final String PASSED = "!";
 
     private static final int MOST_PASSED = 8;
@@ -91,7 +91,7 @@ final class VolumeClaim implements AutoCloseable {
                         .formatted(name, words[words.length - 1], KEYS + name, lastSave.get()));
             }
             throw new ElsewhereException(
-                    "All that was written to the volume %s is on the node %s, which has not saved it yet. It goes on there when that node is back; if it never comes back, `spore delete %s` has the volume begin empty"
+                    "All data of the volume %s is on the node %s, which has not saved it yet. The replica resumes when that node returns. If it is gone for good, `spore delete %s` starts the volume empty"
                             .formatted(name, words[words.length - 1], KEYS + name));
         }
     }
@@ -116,12 +116,12 @@ final class VolumeClaim implements AutoCloseable {
         return contents;
     }
 
-    /// Archives that others went on without: only who made them has what is in them.
+    /// The archives that later holders skipped. Only the node that wrote them has their data.
     List<String> passedOver() {
         return passedOver;
     }
 
-    /// Tells all nodes that this one goes on with one of the archives, without those that are newer.
+    /// Publishes that this node continues from one of the archives, without the newer ones.
     void begin(String archive) throws IOException {
         passedOver = Stream.concat(contents.stream().takeWhile(cid -> !cid.equals(archive)), passedOver.stream())
                 .limit(MOST_PASSED)
@@ -152,7 +152,7 @@ final class VolumeClaim implements AutoCloseable {
     private void tell(String text) throws IOException {
         try {
             if (session.left().isZero()) {
-                // The group was not heard for a while. Whoever took the volume meanwhile keeps it.
+                // The group was unreachable for a while. A node that claimed the volume meanwhile keeps it.
                 session.close();
                 session = lock(AT_ONCE);
             }

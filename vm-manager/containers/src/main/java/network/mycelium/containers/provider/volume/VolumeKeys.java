@@ -18,7 +18,7 @@ import network.mycelium.node.command.Access;
 /// a
 /// node that got another key of its own, or runs the container next, can read them.
 public final class VolumeKeys {
-    /// Deployments' names have no underscore, so nobody names a secret so by chance.
+    /// Deployment names have no underscore, so an operator's secret does not get such a name by accident.
     private static final String PREFIX = "volumes_";
 
     private static final int BYTES = 64;

@@ -88,7 +88,7 @@ final class VolumeSaver {
                     inVain = e instanceof TooLargeException;
                     if (!problem.equals(e.getMessage())) {
                         problem = String.valueOf(e.getMessage());
-                        LOG.log(Level.WARNING, "What is written to {0} is on this node alone: {1}", name, problem);
+                        LOG.log(Level.WARNING, "The writes to {0} are only on this node: {1}", name, problem);
                     }
                 }
                 Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -99,7 +99,7 @@ final class VolumeSaver {
                 }
             }
         } catch (InterruptedException e) {
-            LOG.log(Level.DEBUG, "{0} is not written to any more", name);
+            LOG.log(Level.DEBUG, "{0} is no longer written to", name);
         }
     }
 
@@ -128,7 +128,7 @@ final class VolumeSaver {
             save(true);
         } catch (IOException e) {
             throw new IOException(
-                    "what was written last to %s is lost to others: %s".formatted(name, e.getMessage()), e);
+                    "the last writes to %s are unavailable to other nodes: %s".formatted(name, e.getMessage()), e);
         }
     }
 

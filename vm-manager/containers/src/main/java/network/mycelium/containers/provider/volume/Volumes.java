@@ -40,7 +40,7 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /// Gives containers of this node their volumes. What of the machine they may see stands in `config/container-paths` of
-/// the node home, a path on each line: no directive and no member can change that file. Safe from any thread.
+/// the node home, a path on each line: no directive and no member can change that file. Thread-safe.
 @Component(service = Volumes.class, configurationPid = Volumes.PID)
 @Designate(ocd = Volumes.Config.class)
 public final class Volumes {
@@ -49,12 +49,12 @@ public final class Volumes {
 
     @ObjectClassDefinition(name = "Volumes of containers")
     @interface Config {
-        @AttributeDefinition(description = "GiB that a new volume takes at most", min = "1", max = "65536")
+        @AttributeDefinition(description = "Size limit of a new volume, in GiB", min = "1", max = "65536")
         int gigabytes() default 10;
 
         @AttributeDefinition(
-                description = "Seconds after which what containers write to volumes of the network is saved there: what"
-                        + " a node has that dies is lost from then on",
+                description = "Seconds between the saves of a network volume. Writes since the last save"
+                        + " are lost if the node fails",
                 min = "5",
                 max = "86400")
         int save_seconds() default 60;
@@ -112,7 +112,7 @@ public final class Volumes {
         this.sealed = sealed;
     }
 
-    /// Containers go on; what is made from now on has the new bound.
+    /// Running containers are unaffected. New volumes get the new limit.
     @Modified
     void modified(Config config) {
         store.limit((long) config.gigabytes() << 30);
@@ -126,7 +126,7 @@ public final class Volumes {
         return hold(deployment, false);
     }
 
-    /// Goes on with the volumes of a container that runs since before this process began.
+    /// Adopts the volumes of a container that ran before this process started.
     ///
     /// @throws IOException if it must end, for another node has gone on with them
     public Held adopt(Deployment deployment) throws IOException {
@@ -155,7 +155,7 @@ public final class Volumes {
             case HOST -> {
                 if (volume.encrypted()) {
                     throw new IOException(
-                            "%s is a path of the node, which no volume encrypts".formatted(volume.source()));
+                            "%s is a host path, which cannot be encrypted".formatted(volume.source()));
                 }
                 Path source = permitted().check(Path.of(volume.source()), volume.readOnly());
                 yield new Mount(source, volume.target(), volume.readOnly(), false);
@@ -234,7 +234,7 @@ public final class Volumes {
             try {
                 others.await(Cid.parse(cid), Duration.ofNanos(Math.max(1, until - System.nanoTime())));
             } catch (IOException e) {
-                LOG.log(Level.WARNING, "What was written last to {0} is on this node alone: {1}", name, e.getMessage());
+                LOG.log(Level.WARNING, "The last writes to {0} are only on this node: {1}", name, e.getMessage());
             }
             last.remove(name, cid);
         });
@@ -282,7 +282,7 @@ public final class Volumes {
                     end.run();
                 } catch (IOException | RuntimeException e) {
                     // The others must be given back all the same.
-                    LOG.log(Level.WARNING, "a volume was not given back: {0}", e.getMessage());
+                    LOG.log(Level.WARNING, "A volume was not released: {0}", e.getMessage());
                 }
             }
             ends.clear();

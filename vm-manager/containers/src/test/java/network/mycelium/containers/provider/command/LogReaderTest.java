@@ -80,7 +80,7 @@ class LogReaderTest {
                 .containsExactly(
                         "web-1  a",
                         "web-1  b",
-                        "web-2  (no log: There is no container web-2 on this node; `container list` shows all)");
+                        "web-2  (no log: There is no container web-2 on this node. See `container list`)");
         assertThatThrownBy(() -> read(false, "web-2")).isInstanceOf(RuntimeFault.class);
     }
 }

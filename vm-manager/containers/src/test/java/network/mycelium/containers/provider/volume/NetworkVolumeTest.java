@@ -187,7 +187,7 @@ class NetworkVolumeTest extends TwoVolumeNodes {
         Held second = other.hold(DEPLOYMENT);
         write(second, "text 2");
         second.close();
-        assertThatThrownBy(() -> one.adopt(DEPLOYMENT)).hasMessageContaining("another node has gone on with");
+        assertThatThrownBy(() -> one.adopt(DEPLOYMENT)).hasMessageContaining("another node has taken over");
         assertThat(data(first).resolve("file")).hasContent("text 1");
         first.close();
     }

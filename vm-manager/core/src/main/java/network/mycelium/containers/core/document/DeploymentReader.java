@@ -46,7 +46,7 @@ final class DeploymentReader {
     private static final Pattern CAPABILITY = Pattern.compile("CAP_[A-Z_]{1,32}");
     private static final Pattern DEVICE = Pattern.compile("gpu(:\\d{1,3})?|/dev/[A-Za-z0-9][A-Za-z0-9/_-]{0,99}");
     private static final String A_LABEL =
-            "a name as DNS has it: 1 to 63 small letters, digits and hyphens, with no hyphen at either end";
+            "a DNS label: 1 to 63 lowercase letters, digits and hyphens, with no hyphen at either end";
 
     private DeploymentReader() {}
 
@@ -57,12 +57,12 @@ final class DeploymentReader {
         }
         String namespace = name(fields, "namespace", Deployment.DEFAULT_NAMESPACE);
         if (name.length() + namespace.length() > 62) {
-            throw fields.fault("name", "with its namespace this has more than 62 characters");
+            throw fields.fault("name", "the name and the namespace together exceed 62 characters");
         }
         Driver driver = DriverReader.read(fields);
-        String image = fields.text("image", "", IMAGE, "a reference to an image, as nginx:1.27");
+        String image = fields.text("image", "", IMAGE, "an image reference, such as nginx:1.27");
         if (image.isEmpty()) {
-            throw fields.fault("image", "a deployment needs an image, as nginx:1.27");
+            throw fields.fault("image", "a deployment needs an image, such as nginx:1.27");
         }
         List<Port> ports = PortReader.all(fields);
         List<Volume> volumes = FileReader.volumes(fields);
@@ -75,20 +75,20 @@ final class DeploymentReader {
         if (singleton && replicas != 1 && replicas != 0) {
             throw fields.fault(
                     "replicas",
-                    "%s, so this is 1 or 0"
+                    "%s, so replicas must be 0 or 1"
                             .formatted(
                                     machine.isPresent()
-                                            ? "a virtual machine has one disk and one address"
+                                            ? "a VM has one disk and one address"
                                             : writes
-                                                    ? "one container alone writes to a volume of the network"
-                                                    : "a singleton runs once"));
+                                                    ? "only one container may write to a network volume"
+                                                    : "a singleton has one replica"));
         }
         var deployment = new Deployment(
                 name,
                 namespace,
                 fields.text("uid", "", UID, "eight hexadecimal digits"),
                 fields.whole("revision", 0, 0, Long.MAX_VALUE),
-                fields.text("address", "", ADDRESS, "an address of IPv4"),
+                fields.text("address", "", ADDRESS, "an IPv4 address"),
                 image,
                 program(fields),
                 ports,
@@ -128,12 +128,12 @@ final class DeploymentReader {
         Map<String, String> environment = fields.pairs("environment", 256);
         for (String variable : environment.keySet()) {
             if (variable.isEmpty() || variable.contains("=")) {
-                throw fields.fault("environment", "a variable's name is not empty and has no \"=\"");
+                throw fields.fault("environment", "a variable name must not be empty or contain \"=\"");
             }
             if (SecretNames.isSecret(variable) && !environment.get(variable).isEmpty()) {
                 throw fields.fault(
                         "environment." + Fields.shown(variable),
-                        "this looks secret, and everybody in the network reads a deployment: "
+                        "this looks secret, and every member can read a deployment: "
                                 + "store it with `container secret`, and name it under \"secrets\"");
             }
         }
@@ -143,7 +143,7 @@ final class DeploymentReader {
                 environment,
                 fields.text("directory", "", FileReader.PATH, "an absolute path"),
                 fields.text("user", "", Pattern.compile("[A-Za-z0-9_.-]{1,64}(:[A-Za-z0-9_.-]{1,64})?"), "a user"),
-                fields.text("stopSignal", "", SIGNAL, "a signal, as TERM"),
+                fields.text("stopSignal", "", SIGNAL, "a signal, such as TERM"),
                 fields.number("stopSeconds", 10, 0, 3600),
                 fields.truth("input", false));
     }
@@ -178,7 +178,7 @@ final class DeploymentReader {
                         f -> {
                             if (!f.has("members")) {
                                 throw f.fault(
-                                        "members", "this names a peer id, or KEY=VALUE for all that have a label");
+                                        "members", "expected a peer ID, or KEY=VALUE for all nodes with a label");
                             }
                             return new Preference(f.text("members", ""), f.number("weight", 50, 1, 100));
                         }));
@@ -218,11 +218,11 @@ final class DeploymentReader {
 
     private static Endpoint.Share share(Fields fields, Selection selection, List<Port> ports) {
         if (!fields.has("number")) {
-            throw fields.fault("number", "this says which replica is meant, from 1");
+            throw fields.fault("number", "expected the number of a replica, from 1");
         }
         List<String> names = fields.texts("ports", MOST_ITEMS);
         if (!names.isEmpty() && selection != Selection.OPERATION_SPECIFIC) {
-            throw fields.fault("ports", "this takes the selection operation-specific");
+            throw fields.fault("ports", "this requires the selection operation-specific");
         }
         for (String name : names) {
             if (ports.stream().noneMatch(port -> port.name().equals(name))) {
@@ -240,7 +240,7 @@ final class DeploymentReader {
         for (String service : services) {
             if (!SERVICE.matcher(service).matches()) {
                 throw fields.fault(
-                        "services", Fields.shown(service) + " is no service: that is NAME or NAME.NAMESPACE");
+                        "services", Fields.shown(service) + " is not a service: expected NAME or NAME.NAMESPACE");
             }
         }
         var access = new Access(services, fields.texts("nodes", MOST_ITEMS), fields.truth("machines", true));
@@ -253,7 +253,7 @@ final class DeploymentReader {
         Set<String> known = new HashSet<>(capabilities);
         for (String capability : known) {
             if (!CAPABILITY.matcher(capability).matches()) {
-                throw fields.fault("capabilities", Fields.shown(capability) + " is none; they are as CAP_NET_RAW");
+                throw fields.fault("capabilities", Fields.shown(capability) + " is not a capability, such as CAP_NET_RAW");
             }
         }
         var security = new Security(

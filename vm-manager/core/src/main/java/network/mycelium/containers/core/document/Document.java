@@ -12,9 +12,9 @@ import network.mycelium.node.command.JsonText;
 import network.mycelium.support.json.FieldException;
 import network.mycelium.support.json.Fields;
 
-/// A deployment and the JSON that it stands in. All that is there is kept, whether this version knows it or not: what
-/// changes a document changes single fields. Fields that begin with `x-` belong to whoever wrote them, such as an
-/// object of another orchestrator that this deployment was made from.
+/// A deployment and its JSON. A change replaces single fields and preserves all others, also those that this version
+/// does not know. Fields that start with `x-` belong to the author, such as the object of another orchestrator that the
+/// deployment was created from.
 ///
 /// Immutable.
 public final class Document {
@@ -57,7 +57,7 @@ public final class Document {
             throw new FieldException("", "A deployment has at most %d bytes".formatted(MAX_BYTES));
         }
         if (!(JsonText.parse(json) instanceof Map<?, ?> map)) {
-            throw new FieldException("", "A deployment is a JSON object, in braces");
+            throw new FieldException("", "A deployment must be a JSON object");
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         map.forEach((name, value) -> fields.put(name.toString(), value));

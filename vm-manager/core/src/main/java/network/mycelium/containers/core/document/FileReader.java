@@ -62,7 +62,7 @@ final class FileReader {
         return fields.objects(
                 "volumes",
                 DeploymentReader.MOST_ITEMS,
-                "a volume, as {\"source\": \"data\", \"target\": \"/data\"}",
+                "a volume, such as {\"source\": \"data\", \"target\": \"/data\"}",
                 item -> null,
                 FileReader::volume);
     }
@@ -75,7 +75,7 @@ final class FileReader {
             case MEMORY -> fields.text("source", "");
         };
         if (source.isEmpty() != (kind == Kind.MEMORY)) {
-            throw fields.fault("source", "a volume has one, unless it is in memory");
+            throw fields.fault("source", "a memory volume has no source, and every other volume requires one");
         }
         return new Volume(
                 kind,
@@ -85,7 +85,7 @@ final class FileReader {
                 fields.truth("encrypted", false));
     }
 
-    /// @param folder below which it stands if nothing else is said
+    /// @param folder the default directory of the files
     static List<Given> given(Fields fields, String name, String folder) {
         return fields.objects(
                 name,
@@ -95,24 +95,24 @@ final class FileReader {
                 each -> {
                     String stored = each.text("name", "", NAME, A_NAME);
                     if (stored.isEmpty()) {
-                        throw each.fault("name", "this names what was stored");
+                        throw each.fault("name", "expected the name of a stored value");
                     }
                     String variable = each.text("variable", "", VARIABLE, "a variable's name");
                     if (!variable.isEmpty() && each.has("file")) {
-                        throw each.fault("file", "it is a file or a variable, not both");
+                        throw each.fault("file", "set either file or variable, not both");
                     }
                     return new Given(
                             stored,
                             variable.isEmpty() ? target(each, "file", folder + stored) : "",
                             variable,
-                            each.text("signal", "", DeploymentReader.SIGNAL, "a signal, as HUP"));
+                            each.text("signal", "", DeploymentReader.SIGNAL, "a signal, such as HUP"));
                 });
     }
 
     private static String target(Fields fields, String name, String otherwise) {
         String target = fields.text(name, otherwise, PATH, "an absolute path in the container");
         if (target.isEmpty() || target.equals("/")) {
-            throw fields.fault(name, "this says where in the container it is, below /");
+            throw fields.fault(name, "expected a path in the container, below /");
         }
         return target;
     }
@@ -127,7 +127,7 @@ final class FileReader {
                 .filter(target -> !targets.add(target))
                 .findFirst()
                 .ifPresent(target -> {
-                    throw fields.fault("", "Two things are at %s in the container".formatted(Fields.shown(target)));
+                    throw fields.fault("", "Two mounts have the target %s".formatted(Fields.shown(target)));
                 });
     }
 }

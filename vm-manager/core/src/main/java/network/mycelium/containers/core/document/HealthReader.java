@@ -35,7 +35,7 @@ final class HealthReader {
                 kind,
                 command,
                 port,
-                fields.text("path", "/", FileReader.PATH, "a path, as /ready"),
+                fields.text("path", "/", FileReader.PATH, "a path, such as /ready"),
                 fields.real("intervalSeconds", 1, 0.1, 3600),
                 fields.real("timeoutSeconds", 2, 0.1, 3600),
                 fields.number("startSeconds", isVm ? VM_START_SECONDS : 60, 0, 86_400),

@@ -30,19 +30,19 @@ final class MachineReader {
             if (fields.has(name)) {
                 throw fields.fault(
                         name,
-                        "a virtual machine has none; its system gets what it needs by \"machine\": {\"userData\": …}");
+                        "a VM does not support this field; configure the guest with \"machine\": {\"userData\": …}");
             }
         }
         Fields machine = fields.object("machine");
         List<String> keys = machine.texts("keys", 64);
         for (String key : keys) {
             if (!key.matches("(ssh|ecdsa|sk)-\\S+ \\S+[^\\p{Cntrl}]*")) {
-                throw machine.fault("keys", Fields.shown(key) + " is no public key of SSH");
+                throw machine.fault("keys", Fields.shown(key) + " is not an SSH public key");
             }
         }
         var read = new Machine(
                 machine.number("diskGiB", 0, 0, LARGEST_DISK),
-                machine.text("arguments", "", LINE, "one line for a kernel"),
+                machine.text("arguments", "", LINE, "one line of kernel arguments"),
                 keys,
                 machine.text("userData", ""),
                 machine.text("userDataSecret", "", SECRET, "a name that `container deploy` chose"),

@@ -22,13 +22,13 @@ final class PortReader {
         List<Port> ports = fields.objects(
                 "ports",
                 DeploymentReader.MOST_ITEMS,
-                "a port, as 80, 80:8080 or 53/udp",
+                "a port, such as 80, 80:8080 or 53/udp",
                 PortReader::brief,
                 PortReader::port);
         Set<String> seen = new HashSet<>();
         for (Port port : ports) {
             if (!seen.add(port.port() + "/" + port.protocol()) || !port.name().isEmpty() && !seen.add(port.name())) {
-                throw fields.fault("ports", "port %d, or its name, stands twice".formatted(port.port()));
+                throw fields.fault("ports", "port %d, or its name, is listed twice".formatted(port.port()));
             }
         }
         return ports;
@@ -52,10 +52,10 @@ final class PortReader {
     private static Port port(Fields fields) {
         int port = fields.number("port", 0, 1, 0xffff);
         if (port == 0) {
-            throw fields.fault("port", "a port needs a number, at which the service is reached");
+            throw fields.fault("port", "expected the port number of the service");
         }
         return new Port(
-                fields.text("name", "", NAME, "a port's name: up to 15 small letters, digits and hyphens"),
+                fields.text("name", "", NAME, "a port name: up to 15 lowercase letters, digits and hyphens"),
                 port,
                 fields.number("target", port, 1, 0xffff),
                 fields.choice("protocol", Protocol.TCP));
