@@ -172,7 +172,8 @@ final class ContainerApiClient implements AutoCloseable {
 
         call("register");
         awaitAnswer("1/3", "get", "parrot");
-        await().atMost(SOON).untilAsserted(() -> assertThat(call("get", "parrot")).doesNotContain(waiting));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(call("get", "parrot")).doesNotContain(waiting));
         assertThat(network.container("logs", "parrot/founder").ok().out()).contains("hello from the driver");
         assertThat(send("exec", "parrot/founder", "sh").err()).contains("does not support exec");
 

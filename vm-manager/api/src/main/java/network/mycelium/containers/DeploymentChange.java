@@ -25,8 +25,8 @@ public interface DeploymentChange {
     /// Waits until all replicas of this change are ready. The rollout continues if the wait fails.
     ///
     /// @param progress receives a line whenever the state changes
-    /// @throws IllegalStateException with the reason, after the timeout, a rollback or a crash loop, or if the change
-    ///     is [pending][#pending]
+    /// @throws IllegalStateException with the reason, after the timeout, a rollback or a crash loop,
+    ///     or if signatures are missing
     void awaitReady(Duration timeout, Consumer<String> progress) throws InterruptedException;
 
     /// Waits until another node has a copy of the image, so that the deployment survives the loss of this node.

@@ -33,10 +33,7 @@ public @interface ContainersConfig {
     @AttributeDefinition(description = "Disk quota for images, in GiB", min = "1", max = "65536")
     int images_gigabytes() default 20;
 
-    @AttributeDefinition(
-            description = "Disk quota for VM snapshots, in GiB",
-            min = "0",
-            max = "65536")
+    @AttributeDefinition(description = "Disk quota for VM snapshots, in GiB", min = "0", max = "65536")
     int snapshots_gigabytes() default 20;
 
     @AttributeDefinition(description = "Registries to contact without TLS, such as registry.local:5000")
@@ -51,8 +48,8 @@ public @interface ContainersConfig {
     String[] image_keys() default {};
 
     @AttributeDefinition(
-            description = "Loopback port to which docker, skopeo and crane on this host can push images;"
-                    + " 0 disables it",
+            description =
+                    "Loopback port to which docker, skopeo and crane on this host can push images;" + " 0 disables it",
             min = "0",
             max = "65535")
     int registry_port() default 0;

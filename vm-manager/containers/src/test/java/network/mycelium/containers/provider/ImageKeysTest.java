@@ -61,6 +61,7 @@ class ImageKeysTest {
         assertThatThrownBy(() -> ImageKeys.read(file, name(pair())))
                 .hasMessageContaining("is not the private key of ed25519:");
         Files.writeString(file, "no key");
-        assertThatThrownBy(() -> ImageKeys.read(file, name(pair))).hasMessageContaining("expected an Ed25519 private key");
+        assertThatThrownBy(() -> ImageKeys.read(file, name(pair)))
+                .hasMessageContaining("expected an Ed25519 private key");
     }
 }

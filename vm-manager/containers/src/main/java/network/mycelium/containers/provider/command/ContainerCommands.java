@@ -226,8 +226,9 @@ public final class ContainerCommands implements CommandGroup {
                     container.id(),
                     usage.memoryBytes(),
                     container instanceof ExternalContainer task
- ? task.memoryLimit() : container.spec().limits().memoryBytes(),
- usage.processorTime().toMillis() / 1000.0,
+                            ? task.memoryLimit()
+                            : container.spec().limits().memoryBytes(),
+                    usage.processorTime().toMillis() / 1000.0,
                     usage.processes(),
                     usage.outOfMemory());
         }

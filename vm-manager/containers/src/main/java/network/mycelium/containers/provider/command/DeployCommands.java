@@ -183,7 +183,9 @@ public final class DeployCommands implements CommandGroup {
     private Object undeploy(String instance) throws Exception {
         Deployment deployment =
                 DeploymentDirectives.document(directing.named(instance)).deployment();
-        return deployments.delete(instance).orElse("Removing %s from all nodes.%s".formatted(instance, kept(deployment)));
+        return deployments
+                .delete(instance)
+                .orElse("Removing %s from all nodes.%s".formatted(instance, kept(deployment)));
     }
 
     private static String kept(Deployment deployment) {

@@ -35,7 +35,7 @@ final class DeployWarnings {
     ///
     /// @param seconds the timeout of the command; 0 not to wait
     void awaitCopy(DeploymentChange change, int seconds) throws IOException, InterruptedException {
-        if (seconds > 0 && !change.awaitImageCopy( Duration.ofSeconds(Math.min(seconds, COPY_SECONDS)))) {
+        if (seconds > 0 && !change.awaitImageCopy(Duration.ofSeconds(Math.min(seconds, COPY_SECONDS)))) {
             add("The image is still only on this node. `node health` reports it until another node has a copy.");
         }
     }

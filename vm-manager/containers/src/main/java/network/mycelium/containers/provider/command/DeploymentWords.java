@@ -38,7 +38,10 @@ final class DeploymentWords {
         return deploy.argument("[NAME]", "NAME or NAME.NAMESPACE. Default: the last part of the image's name")
                 .option("--image IMAGE", "Container image to run, such as nginx:1.27")
                 .option("--vm IMAGE", "Disk image to boot as a VM")
-                .option("--file FILE", PATH, "YAML or JSON file with the whole deployment, in place of NAME and its options")
+                .option(
+                        "--file FILE",
+                        PATH,
+                        "YAML or JSON file with the whole deployment, in place of NAME and its options")
                 .option(
                         "--namespace NAMESPACE",
                         TEXT.orElse(Deployment.DEFAULT_NAMESPACE),

@@ -159,7 +159,9 @@ public final class ImageCommands implements CommandGroup {
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return kind.equals("IMAGE")
-                ? images.list().stream().map(ContainerImages.StoredImage::reference).toList()
+                ? images.list().stream()
+                        .map(ContainerImages.StoredImage::reference)
+                        .toList()
                 : List.of();
     }
 }

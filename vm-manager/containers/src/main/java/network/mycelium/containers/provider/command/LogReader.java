@@ -26,7 +26,8 @@ record LogReader(Reach reach, PrintStream out) {
     private static final int MAX_LINE = 16 << 10;
 
     /// @param named whether each line begins with the name of its replica
-    void read(List<ReplicaLocator.Place> places, Function<ReplicaLocator.Place, Request> request, boolean named) throws Exception {
+    void read(List<ReplicaLocator.Place> places, Function<ReplicaLocator.Place, Request> request, boolean named)
+            throws Exception {
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();
             for (ReplicaLocator.Place place : places) {

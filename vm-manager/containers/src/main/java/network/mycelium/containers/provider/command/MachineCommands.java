@@ -233,7 +233,8 @@ public final class MachineCommands implements CommandGroup {
         }
         return kind.equals(VM)
                 ? directing.all().values().stream()
-                        .map(directive -> DeploymentDirectives.document(directive).deployment())
+                        .map(directive ->
+                                DeploymentDirectives.document(directive).deployment())
                         .filter(deployment -> deployment.machine().isPresent())
                         .map(Deployment::instance)
                         .toList()

@@ -18,7 +18,8 @@ import network.mycelium.containers.provider.machine.MachineSpecs;
 import network.mycelium.node.command.Table;
 
 /// The table of `vm list`. It names a node only if the VM serves there, and a standby only if its disk is complete.
-record MachineList(MachineChanges changes, ReplicaLocator places, Function<Deployment, Optional<ServiceView>> services) {
+record MachineList(
+        MachineChanges changes, ReplicaLocator places, Function<Deployment, Optional<ServiceView>> services) {
     Table table() {
         Table table = Table.of("machine", "address", "memory", "processors", "image", "node", "backup", "status");
         for (Directive directive : changes.directing().all().values()) {

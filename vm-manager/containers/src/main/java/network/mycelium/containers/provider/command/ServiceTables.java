@@ -57,8 +57,9 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
         Deployment deployment = DeploymentDirectives.document(directive).deployment();
         Map<String, String> problems = new LinkedHashMap<>();
         director.nodes()
-                .forEach(
-                        node -> ReportedProblems.on(node, directive).findFirst().ifPresent(why -> problems.put(node.peer(), why)));
+                .forEach(node -> ReportedProblems.on(node, directive)
+                        .findFirst()
+                        .ifPresent(why -> problems.put(node.peer(), why)));
         List<Replica> replicas = services.all().stream()
                 .filter(view -> view.key().equals(deployment.key()))
                 .flatMap(view -> view.replicas().stream())

@@ -47,7 +47,8 @@ public final class DeploymentDirectives {
     }
 
     /// @param near peer ids of the members that have what a deployment reads
-    public DeploymentDirectives(ServiceAddresses addresses, Director director, Function<Deployment, List<String>> near) {
+    public DeploymentDirectives(
+            ServiceAddresses addresses, Director director, Function<Deployment, List<String>> near) {
         this.near = near;
         this.addresses = addresses;
         this.director = director;

@@ -56,7 +56,10 @@ public final class DeploymentParts implements DesiredKind {
             @Reference Volumes volumes) {
         this(
                 new MachineChanges(
-                        director, new DeploymentDirectives(engine.addresses(), director, volumes::near), states, sealed),
+                        director,
+                        new DeploymentDirectives(engine.addresses(), director, volumes::near),
+                        states,
+                        sealed),
                 new Preparation() {
                     @Override
                     public Document prepare(Document document, DeploymentDirectives directing) throws Exception {

@@ -32,7 +32,8 @@ import network.mycelium.node.command.Access;
 
 /// Checks a change of a VM against its disk, and seals its user data. Documents of containers pass unchanged
 /// if [VolumeChanges] accepts them. Thread-safe.
-public record MachineChanges(Director director, DeploymentDirectives directing, InstanceStates states, SealedStatements sealed) {
+public record MachineChanges(
+        Director director, DeploymentDirectives directing, InstanceStates states, SealedStatements sealed) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String SECRET = "userdata_";
     private static final String USER_DATA = "userData";
@@ -219,8 +220,8 @@ public record MachineChanges(Director director, DeploymentDirectives directing, 
         if (!name.isEmpty()
                 && isPublished(name)
                 && directing.all().values().stream()
-                        .map(directive ->
-                                secret(Optional.of(DeploymentDirectives.document(directive).deployment())))
+                        .map(directive -> secret(Optional.of(
+                                DeploymentDirectives.document(directive).deployment())))
                         .noneMatch(name::equals)) {
             sealed.withdraw(SealedStatements.SECRET, name);
         }

@@ -85,7 +85,8 @@ public final class ReplicaLocator {
         return new IllegalArgumentException(
                 names.isEmpty() || parts.length == 1
                         ? "%s has no running replica. See `container services %s`.".formatted(parts[0], parts[0])
-                        : "%s has no replica %s; there are: %s.".formatted(parts[0], parts[1], String.join(", ", names)));
+                        : "%s has no replica %s; there are: %s."
+                                .formatted(parts[0], parts[1], String.join(", ", names)));
     }
 
     /// What people call a node; its peer id if it is not known.
@@ -139,6 +140,9 @@ public final class ReplicaLocator {
 
     private static boolean isMachine(Directive directive) {
         return Directed.document(directive).isPresent()
-                && DeploymentDirectives.document(directive).deployment().machine().isPresent();
+                && DeploymentDirectives.document(directive)
+                        .deployment()
+                        .machine()
+                        .isPresent();
     }
 }

@@ -18,7 +18,10 @@ import network.mycelium.containers.provider.run.LocalDeployments;
 /// @param progress receives each new state
 /// @param nanos a clock, as [System#nanoTime]
 public record RolloutWait(
-        Director director, Function<Deployment, Optional<ServiceView>> services, Consumer<String> progress, LongSupplier nanos) {
+        Director director,
+        Function<Deployment, Optional<ServiceView>> services,
+        Consumer<String> progress,
+        LongSupplier nanos) {
     private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long TELL = TimeUnit.SECONDS.toNanos(2);
     /// By then reports are about the new directive, and a missing node is no passing state.
@@ -38,7 +41,9 @@ public record RolloutWait(
             throwIfBack(deployment, directive);
             long now = nanos.getAsLong();
             String problems = String.join("; ", ReportedProblems.of(director, directive, director.nodes()));
-            if (now - begun > SETTLED && directive.rollout().isEmpty() && problems.contains(LocalDeployments.CRASH_LOOP)) {
+            if (now - begun > SETTLED
+                    && directive.rollout().isEmpty()
+                    && problems.contains(LocalDeployments.CRASH_LOOP)) {
                 throw new IllegalStateException(
                         "%s is in a crash loop. %s%nThe node keeps restarting it. See `container logs %s`."
                                 .formatted(deployment.instance(), problems, deployment.instance()));
@@ -56,7 +61,7 @@ public record RolloutWait(
                         "Timed out after %d s: %d of %d replicas are ready. %s%nThe rollout continues. See `container services %s`."
                                 .formatted(seconds, serving, wanted, problems, deployment.instance()));
             }
-            if ( now - begun > TELL) {
+            if (now - begun > TELL) {
                 said = tell(said, "%d of %d replicas are ready. %s".formatted(serving, wanted, problems));
             }
             LockSupport.parkNanos(LOOK);

@@ -17,7 +17,8 @@ import network.mycelium.containers.runtime.RuntimeFault;
 /// Live-migrates a VM. Its node replicates it to the target and hands it over; this starts that and follows it.
 ///
 /// @param out receives progress; null for none
-public record VmMigration(MachineChanges changes, ReplicaLocator places, Asking asking, Signing signing, PrintStream out) {
+public record VmMigration(
+        MachineChanges changes, ReplicaLocator places, Asking asking, Signing signing, PrintStream out) {
     /// To copy the memory and the disk.
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 

@@ -44,8 +44,9 @@ record Claims(Resources resources, Fencing fencing) {
             return Optional.empty();
         }
         return Optional.of(fencing.held(Fencing.COMPONENT + "containers/" + deployment.instance())
-                .orElseThrow(() -> new IOException("%s is a singleton, and this node does not hold its fencing lease: %s"
-                        .formatted(deployment.instance(), fencing.problem()))));
+                .orElseThrow(
+                        () -> new IOException("%s is a singleton, and this node does not hold its fencing lease: %s"
+                                .formatted(deployment.instance(), fencing.problem()))));
     }
 
     /// Where the end of its fence stands, for processes that outlive this one.

@@ -79,7 +79,8 @@ public final class ContainerDriver implements RuntimeDriver {
         try {
             claims.reserve(deployment, ends);
             Image image = context.interruptibly(() -> image(deployment));
-            Unpacked unpacked = ends.add(context.interruptibly(() -> engine.images().unpack(image)));
+            Unpacked unpacked =
+                    ends.add(context.interruptibly(() -> engine.images().unpack(image)));
             String id = Specs.id(deployment, number);
             Held held = ends.add(context.interruptibly(() -> hold(deployment, unpacked.layers())));
             Handed handed = ends.add(values.hand(deployment, id, changed));

@@ -94,7 +94,8 @@ public final class TaskDrivers implements TaskLauncher {
         RuntimeDriver driver = builtIn.get(deployment.driver().name());
         if (driver == null) {
             // An older version ignores the field `driver`, and starts a container.
-            throw new IOException("it requires the task driver " + deployment.driver().name());
+            throw new IOException(
+                    "it requires the task driver " + deployment.driver().name());
         }
         return driver.adopt(container, deployment, restart);
     }

@@ -121,7 +121,11 @@ public final class VmDriver implements RuntimeDriver {
         try {
             claims.reserve(deployment, ends);
         } catch (UnfitException e) {
-            LOG.log(Level.WARNING, "{0} keeps running without a reservation: {1}", deployment.instance(), e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "{0} keeps running without a reservation: {1}",
+                    deployment.instance(),
+                    e.getMessage());
         }
     }
 

@@ -68,8 +68,7 @@ final class CopyElsewhere {
     ///
     /// @throws IOException in one line for people, if it stays
     void migrate(Duration patience) throws IOException {
-        ready().orElseThrow(() -> new IOException("its standby is not ready"))
-                .migrate();
+        ready().orElseThrow(() -> new IOException("its standby is not ready")).migrate();
         long until = System.nanoTime() + patience.toNanos();
         while (find().isPresent()) {
             if (System.nanoTime() - until > 0) {

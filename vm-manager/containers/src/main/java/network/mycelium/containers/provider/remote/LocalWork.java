@@ -54,8 +54,8 @@ final class LocalWork {
         }
         Container container = containers
                 .find(request.container())
-                .orElseThrow(() -> new RuntimeFault("There is no container %s on this node. See `container list`"
-                        .formatted(request.container())));
+                .orElseThrow(() -> new RuntimeFault(
+                        "There is no container %s on this node. See `container list`".formatted(request.container())));
         if (request.status()) {
             caller.out().write(TaskReport.of(container).toBytes());
             return 0;

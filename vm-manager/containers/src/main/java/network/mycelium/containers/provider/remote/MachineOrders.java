@@ -106,7 +106,9 @@ public final class MachineOrders implements LocalMachines {
                 disks.delete(instance, name);
                 yield Map.of();
             }
-            default -> throw new IOException("This node's version does not support `vm %s`. Upgrade it".formatted(order.getFirst()));
+            default ->
+                throw new IOException(
+                        "This node's version does not support `vm %s`. Upgrade it".formatted(order.getFirst()));
         };
     }
 

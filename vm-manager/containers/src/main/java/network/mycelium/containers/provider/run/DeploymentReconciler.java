@@ -294,7 +294,8 @@ final class DeploymentReconciler {
             return failed(State.UNFIT, e, document);
         } catch (LinkageError e) {
             // Else nobody would ever hear why it does not start.
-            return failed(State.FAILED, new IllegalStateException("A class is missing on this node: " + e, e), document);
+            return failed(
+                    State.FAILED, new IllegalStateException("A class is missing on this node: " + e, e), document);
         } catch (Exception | StackOverflowError e) {
             return failed(State.FAILED, e, document);
         }

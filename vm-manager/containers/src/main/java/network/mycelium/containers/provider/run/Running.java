@@ -16,8 +16,6 @@ final class Running implements AutoCloseable {
     /// The protocol by which other nodes reach it.
     static final String PROTOCOL = "/mycelium/tcp/1";
 
-    
-
     private final Container container;
     private final int number;
     private final RuntimeTask task;
@@ -72,8 +70,6 @@ final class Running implements AutoCloseable {
                 : Optional.of(new LocalReplica(
                         deployment, deployment.replicaName(number), number, task.address(), serving, container.id()));
     }
-
-    
 
     /// Tells all nodes whether it serves.
     ///

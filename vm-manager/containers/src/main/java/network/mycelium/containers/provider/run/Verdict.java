@@ -53,7 +53,8 @@ final class Verdict {
     /// Whether it has exited and the node must start it again. The runtime restarts a failed container itself.
     static boolean isOver(Running running) {
         Deployment deployment = running.deployment();
-        boolean retries = deployment.restart() == Restart.ON_FAILURE && !deployment.driver().isBuiltIn();
+        boolean retries = deployment.restart() == Restart.ON_FAILURE
+                && !deployment.driver().isBuiltIn();
         return running.container().state() == Container.State.ENDED
                 && (deployment.restart() == Restart.ALWAYS
                         || (retries && running.container().exitCode() != 0));

@@ -68,7 +68,11 @@ final class HandedValues implements Handed {
                     return;
                 }
             } catch (IOException | IdentityException e) {
-                LOG.log(Level.WARNING, "{0} keeps its current secrets and configuration: {1}", deployment.instance(), e.getMessage());
+                LOG.log(
+                        Level.WARNING,
+                        "{0} keeps its current secrets and configuration: {1}",
+                        deployment.instance(),
+                        e.getMessage());
                 return;
             }
         }

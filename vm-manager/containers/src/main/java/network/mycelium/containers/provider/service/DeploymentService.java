@@ -149,7 +149,8 @@ public final class DeploymentService implements Deployments {
         Directive directive = directives.named(name);
         director.withdraw(directive.key());
         try {
-            machines.release(Optional.of(DeploymentDirectives.document(directive).deployment()));
+            machines.release(
+                    Optional.of(DeploymentDirectives.document(directive).deployment()));
         } catch (IdentityException e) {
             throw new RefusedException(e.getMessage(), e);
         }

@@ -57,9 +57,7 @@ public final class ContainerLogins implements LoginPlace {
             return new ContainerLogin(container.exec(what));
         } catch (RuntimeFault e) {
             throw new IOException(
-                    "Cannot log in to %s. Check that its image has %s: %s"
-                            .formatted(name, SHELL, e.getMessage()),
-                    e);
+                    "Cannot log in to %s. Check that its image has %s: %s".formatted(name, SHELL, e.getMessage()), e);
         }
     }
 

@@ -62,9 +62,11 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
     public Finding look() {
         List<Problem> problems = new ArrayList<>();
         engine.problem()
-                .ifPresent(why -> problems.add(new Problem(
-                        "this node cannot run containers: " + why,
-                        "see `component info containers` for the requirements; other nodes run the containers meanwhile")));
+                .ifPresent(
+                        why -> problems.add(
+                                new Problem(
+                                        "this node cannot run containers: " + why,
+                                        "see `component info containers` for the requirements; other nodes run the containers meanwhile")));
         deployments.instances().forEach((instance, health) -> {
             if (health.state() == State.FAILED || health.state() == State.UNFIT) {
                 problems.add(new Problem(
@@ -125,7 +127,11 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                         "Processes killed for exceeding their container's memory limit.",
                         killed),
                 new Metric("mycelium_container_restarts_total", Type.COUNTER, "Restarts of containers.", restarts),
-                new Metric("mycelium_service_connections", Type.GAUGE, "Open connections to a service on this node.", connections),
+                new Metric(
+                        "mycelium_service_connections",
+                        Type.GAUGE,
+                        "Open connections to a service on this node.",
+                        connections),
                 new Metric(
                         "mycelium_service_failures_total",
                         Type.COUNTER,

@@ -41,8 +41,8 @@ final class ContentFolders {
         Path content = folder.resolve(cid);
         if (!Files.exists(content)) {
             if (contents == null) {
-                throw new IOException(
-                        "The content %s requires the component ipfs on each node that runs the container".formatted(cid));
+                throw new IOException("The content %s requires the component ipfs on each node that runs the container"
+                        .formatted(cid));
             }
             Files.createDirectories(folder);
             contents.writeTo("/ipfs/" + cid, content);

@@ -154,8 +154,7 @@ public final class Volumes {
             case MEMORY -> Mount.inMemory(volume.target());
             case HOST -> {
                 if (volume.encrypted()) {
-                    throw new IOException(
-                            "%s is a host path, which cannot be encrypted".formatted(volume.source()));
+                    throw new IOException("%s is a host path, which cannot be encrypted".formatted(volume.source()));
                 }
                 Path source = permitted().check(Path.of(volume.source()), volume.readOnly());
                 yield new Mount(source, volume.target(), volume.readOnly(), false);

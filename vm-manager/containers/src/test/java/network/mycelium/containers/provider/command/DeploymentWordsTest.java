@@ -44,8 +44,7 @@ class DeploymentWordsTest {
     }
 
     private static Deployment deployment(String... words) throws IOException {
-        return Document.of(fields(arguments(Path.of(""), words)))
-                .deployment();
+        return Document.of(fields(arguments(Path.of(""), words))).deployment();
     }
 
     @Test

@@ -30,7 +30,8 @@ final class KnownMachine {
 
     /// @param copied whether it has a copy, on B
     KnownMachine(boolean copied) {
-        var none = new DeploymentDirectives(ADDRESSES, Fakes.of(Director.class, Map.of("directives", given -> List.of())));
+        var none =
+                new DeploymentDirectives(ADDRESSES, Fakes.of(Director.class, Map.of("directives", given -> List.of())));
         Directive machine = none.directive(
                 none.changed(Map.of("name", "web", "image", "debian", "machine", Map.of("ramBackup", copied)), false));
         Directive container = none.directive(none.changed(Map.of("name", "shop", "image", "nginx"), false));

@@ -48,7 +48,8 @@ class RolloutWaitTest {
                     "nodes",
                     given -> List.of(new NodeReport(
                             "A", "oak", true, Optional.empty(), Set.of(), Map.of(), List.copyOf(running), 0))));
-    private final DeploymentDirectives directing = new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
+    private final DeploymentDirectives directing =
+            new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
     private final Document document =
             directing.changed(Map.of("name", "web", "image", "a", "replicas", 2, "revision", 1), false);
 
@@ -63,11 +64,7 @@ class RolloutWaitTest {
                 Access.ALL,
                 2,
                 replicas);
-        new RolloutWait(
-                        director,
-                        any -> Optional.of(view),
-                        told::add,
-                        () -> looks.incrementAndGet() * 500_000_000)
+        new RolloutWait(director, any -> Optional.of(view), told::add, () -> looks.incrementAndGet() * 500_000_000)
                 .until(web, directive, seconds);
     }
 
@@ -87,8 +84,7 @@ class RolloutWaitTest {
         assertThatThrownBy(() -> until(directing.directive(document), 3))
                 .hasMessageContaining("Timed out after 3 s: 1 of 2 replicas are ready. oak: there is no room")
                 .hasMessageContaining("`container services web`");
-        assertThat(String.join("\n", told))
-                .startsWith("1 of 2 replicas are ready. oak: there is no room");
+        assertThat(String.join("\n", told)).startsWith("1 of 2 replicas are ready. oak: there is no room");
     }
 
     @Test

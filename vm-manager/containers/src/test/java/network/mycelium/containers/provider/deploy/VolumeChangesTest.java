@@ -42,7 +42,8 @@ class VolumeChangesTest {
                     "nodes",
                             given -> List.of(new NodeReport(
                                     "A", "oak", true, Optional.empty(), Set.of(), Map.of(), running, 0))));
-    private final DeploymentDirectives directing = new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
+    private final DeploymentDirectives directing =
+            new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
     private final MachineChanges changes = new MachineChanges(
             director,
             directing,

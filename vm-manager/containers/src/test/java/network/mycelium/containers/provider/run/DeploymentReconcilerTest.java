@@ -59,7 +59,8 @@ class DeploymentReconcilerTest {
             if (refusal != null) {
                 throw refusal;
             }
-            var container = new FakeContainer("web-" + deployment.revision(), Map.of(Specs.DOCUMENT, context.document()));
+            var container =
+                    new FakeContainer("web-" + deployment.revision(), Map.of(Specs.DOCUMENT, context.document()));
             made.add(container);
             return adopt(container, deployment, context::restart);
         }

@@ -52,7 +52,8 @@ class ExternalDriverTest {
             @Override
             public Task start(TaskContext context) {
                 duringStart.run();
-                events.add("%s starts %s/%d %s".formatted(name, context.deployment(), context.replica(), context.options()));
+                events.add("%s starts %s/%d %s"
+                        .formatted(name, context.deployment(), context.replica(), context.options()));
                 return new Task() {
                     @Override
                     public TaskStatus status() {

@@ -177,8 +177,7 @@ final class DeploymentReader {
                         text -> text instanceof String ? Map.of("members", text) : null,
                         f -> {
                             if (!f.has("members")) {
-                                throw f.fault(
-                                        "members", "expected a peer ID, or KEY=VALUE for all nodes with a label");
+                                throw f.fault("members", "expected a peer ID, or KEY=VALUE for all nodes with a label");
                             }
                             return new Preference(f.text("members", ""), f.number("weight", 50, 1, 100));
                         }));
@@ -253,7 +252,8 @@ final class DeploymentReader {
         Set<String> known = new HashSet<>(capabilities);
         for (String capability : known) {
             if (!CAPABILITY.matcher(capability).matches()) {
-                throw fields.fault("capabilities", Fields.shown(capability) + " is not a capability, such as CAP_NET_RAW");
+                throw fields.fault(
+                        "capabilities", Fields.shown(capability) + " is not a capability, such as CAP_NET_RAW");
             }
         }
         var security = new Security(

@@ -8,8 +8,8 @@ import network.mycelium.support.json.Fields;
 /// Reads the fields `driver` and `driverOptions`.
 final class DriverReader {
     /// The node cannot provide these to the task of another bundle, so it refuses them.
-    private static final List<String> BUILT_IN_ONLY = List.of(
-            "machine", "volumes", "config", "secrets", "health", Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH);
+    private static final List<String> BUILT_IN_ONLY =
+            List.of("machine", "volumes", "config", "secrets", "health", Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH);
 
     private DriverReader() {}
 

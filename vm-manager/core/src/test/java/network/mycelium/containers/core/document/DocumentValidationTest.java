@@ -118,7 +118,9 @@ class DocumentValidationTest {
     @Test
     void name_and_namespace_share_one_limit() {
         String fields = "'name': '%s', 'namespace': 'ab'";
-        assertThat(read(fields.formatted("a".repeat(60))).replicaName(1000)).hasSize(63).endsWith("-1000");
+        assertThat(read(fields.formatted("a".repeat(60))).replicaName(1000))
+                .hasSize(63)
+                .endsWith("-1000");
         assertRefused(fields.formatted("a".repeat(61)), "name");
     }
 
@@ -135,7 +137,10 @@ class DocumentValidationTest {
         assertThat(read("'ports': ['53/udp']").health()).isEmpty();
         assertThat(read(ports).health().orElseThrow().port()).isEqualTo(8080);
         assertThat(read(ports + image).health().orElseThrow().command()).containsExactly("ok");
-        assertThat(read(ports + image + ", 'health': {'path': '/up'}").health().orElseThrow().path())
+        assertThat(read(ports + image + ", 'health': {'path': '/up'}")
+                        .health()
+                        .orElseThrow()
+                        .path())
                 .isEqualTo("/up");
     }
 
