@@ -17,7 +17,7 @@ class ServiceAddressesTest {
             assertThat(taken.add(range.choose("same.default", taken))).isTrue();
         }
         assertThat(taken).contains("10.96.7.16", "10.96.7.240").doesNotContain("10.96.7.0");
-        assertThatThrownBy(() -> range.choose("more.default", taken)).hasMessageContaining("All 15 addresses");
+        assertThatThrownBy(() -> range.choose("more.default", taken)).hasMessageContaining("All 15 service addresses");
     }
 
     @Test

@@ -252,7 +252,7 @@ class ReachTest {
         assertThat(reach.order(node, "web", "snapshots")).isEqualTo(Map.of("done", "snapshots of web"));
         assertThatThrownBy(() -> reach.order(node, "web", "snapshot", "one"))
                 .isInstanceOf(RuntimeFault.class)
-                .hasMessageContaining("takes full access");
+                .hasMessageContaining("requires full access");
         assertThat(record).extracting(Deed::details).containsExactly("vm web: snapshot one", "vm web: restore ..");
     }
 
@@ -264,7 +264,7 @@ class ReachTest {
         access = Access.STANDARD;
         assertThatThrownBy(() -> run("web", Optional.empty(), InputStream.nullInputStream(), "ls"))
                 .isInstanceOf(RuntimeFault.class)
-                .hasMessageContaining("takes full access, and oak has standard");
+                .hasMessageContaining("requires full access, and oak has standard");
         assertThat(record).extracting(Deed::outcome).containsExactly("broke off");
     }
 }

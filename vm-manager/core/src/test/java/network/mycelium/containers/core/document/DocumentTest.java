@@ -136,7 +136,7 @@ class DocumentTest {
                 "'resources': {'memoryMiB': 1}                             | resources.memoryMiB: 1 is not a whole number",
                 "'resources': {'devices': ['/dev/../etc/passwd']}          | resources.devices: /dev/../etc/passwd is",
                 "'health': {'kind': 'http'}                                | health: this needs a command, or a port",
-                "'address': '10.96.0.300'                                  | address: \"10.96.0.300\" is not an address",
+                "'address': '10.96.0.300'                                  | address: \"10.96.0.300\" is not an IPv4",
                 "'security': {'capabilities': ['root']}                    | security.capabilities: root is not a cap",
                 "'machine': {}, 'replicas': 2                              | replicas: a VM has one disk",
                 "'machine': {}, 'command': ['sh']                          | command: a VM does not support",
