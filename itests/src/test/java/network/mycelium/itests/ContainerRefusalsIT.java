@@ -248,7 +248,7 @@ class ContainerRefusalsIT {
         };
         await().atMost(SOON.multipliedBy(2)).untilAsserted(() -> {
             NodeProcess.Answer answer = network.container(words);
-            assertTold(answer, "bare: there is no program /no/runc on this machine; install runc");
+            assertTold(answer, "bare: the program /no/runc is not on this host; install runc");
             assertTold(answer, "nobody: containers need root, and this node runs as nobody");
         });
         await().atMost(SOON)

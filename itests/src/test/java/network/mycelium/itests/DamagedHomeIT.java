@@ -265,11 +265,7 @@ class DamagedHomeIT {
                 assertThat(answer.exit()).as(line).isEqualTo(1);
                 assertThat(answer.err())
                         .as(line)
-                        .contains(
-                                "This node is not on the network:",
-                                "node.key",
-                                "Put the right file back",
-                                "node restart");
+                        .contains("This node is not on the network:", "node.key", "Restore the file", "node restart");
                 var json = node.send((line + " --json").split(" "));
                 assertThat(new org.json.JSONObject(json.err()).getString("error"))
                         .contains("This node is not on the network");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("p2p")
 class NativeSignaturesIT {
     private static final String USED = "Ed25519 signatures by AmazonCorrettoCryptoProvider";
-    private static final String GONE = "Ed25519 signatures by BouncyCastle again";
+    private static final String GONE = "Ed25519 signatures use BouncyCastle again";
 
     @TempDir
     Path temp;

@@ -131,13 +131,13 @@ class NodeProcessIT {
             Path log = home.resolve("log/node.0.log");
             await().until(() -> Files.readString(log).contains("this node leaves the network"));
             assertThat(Files.readString(log))
-                    .contains("node.key cannot be used: the key is damaged")
-                    .contains("Put the right file back");
+                    .contains("node.key cannot be used: the key is corrupt")
+                    .contains("Restore the file");
             // It says so first, and does it then.
             await().untilAsserted(() -> {
                 var addresses = node.run("p2p", "addresses");
                 assertThat(addresses.exit()).isEqualTo(1);
-                assertThat(addresses.err()).contains("This node is not on the network", "the key is damaged");
+                assertThat(addresses.err()).contains("This node is not on the network", "the key is corrupt");
             });
             assertThat(node.run("component", "load", "greeter").ok().out()).endsWith("greeter 0.1.0 is loaded.\n");
             assertThat(node.terminate()).isEqualTo(143);

@@ -197,7 +197,7 @@ class ShellIT {
         String pid = "network.mycelium.libp2p";
         try (var node = NodeProcess.start(temp.resolve("home"))) {
             assertThat(node.send("node", "config", pid).ok().out())
-                    .contains("max.connections", "256", "Most connections of this node");
+                    .contains("max.connections", "256", "Maximum number of connections");
             var unknown = node.send("node", "config", pid, "low.water=3", "high_water=5");
             assertThat(unknown.exit()).isEqualTo(1);
             assertThat(unknown.err()).contains(pid + ".conf there is no setting high_water. There are: ", "high.water");

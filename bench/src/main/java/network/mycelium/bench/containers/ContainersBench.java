@@ -32,7 +32,7 @@ public final class ContainersBench {
         long until = System.nanoTime() + PATIENCE;
         while (!condition.call()) {
             if (System.nanoTime() > until) {
-                throw new IOException("In vain waited for " + PATIENCE / 1_000_000_000 + " s");
+                throw new IOException("Timed out after " + PATIENCE / 1_000_000_000 + " s");
             }
             Thread.sleep(5);
         }

@@ -43,7 +43,7 @@ final class CounterClient implements AutoCloseable {
                 socket.getOutputStream().write('\n');
                 String line = lines.readLine();
                 if (!Long.toString(expected).equals(line)) {
-                    throw new IOException("The counter says %s in place of %d".formatted(line, expected));
+                    throw new IOException("The counter is %s; expected %d".formatted(line, expected));
                 }
                 heard(new Answer(asked, System.nanoTime()));
                 Thread.sleep(random.nextInt(REST_MILLIS));
@@ -65,7 +65,7 @@ final class CounterClient implements AutoCloseable {
     /// @throws IOException if the connection broke, or a number was left out or told twice
     synchronized List<Long> waitsSince(long nanos) throws IOException {
         if (failure != null) {
-            throw new IOException("The client has lost its machine", failure);
+            throw new IOException("The client lost the connection to its VM", failure);
         }
         return answers.stream()
                 .filter(one -> one.heardNanos - nanos > 0)

@@ -17,7 +17,7 @@ final class Deaths {
     private static final String SKIPPED = "node killed: last connection to it that fails";
     private static final String ELSEWHERE = "node killed: until its container serves elsewhere";
     private static final String LATE = "connections that fail later than 1 s after a kill";
-    private static final String MOVED = "containers that moved when a node stood still for 2 s";
+    private static final String MOVED = "containers that moved when a node was paused for 2 s";
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Figures figures;

@@ -68,8 +68,7 @@ public final class Libp2pBench {
         try {
             pairs(of);
         } catch (IOException e) {
-            System.err.println(
-                    "mycelium: " + of + " did not get to its end, its figures are incomplete: " + e.getMessage());
+            System.err.println("mycelium: " + of + " did not finish, its figures are incomplete: " + e.getMessage());
         }
     }
 

@@ -73,7 +73,7 @@ public final class NetworkBench {
         long until = System.nanoTime() + PATIENCE_NANOS;
         while (!condition.call()) {
             if (System.nanoTime() > until) {
-                throw new IOException("In vain waited for " + what);
+                throw new IOException("Timed out waiting for " + what);
             }
             Thread.sleep(pauseMillis);
         }

@@ -65,7 +65,7 @@ public final class Faults {
             Consumer<List<String>> action = actions.get(step.action());
             if (action == null) {
                 throw new IllegalArgumentException(
-                        "'" + step + "': the action is none of " + String.join(", ", actions.keySet()));
+                        "'" + step + "': the action must be one of " + String.join(", ", actions.keySet()));
             }
             simulation.after(step.at().toNanos() / 1000, () -> action.accept(step.words()));
         }
@@ -99,7 +99,7 @@ public final class Faults {
                     disk.fault(Disk.Fault.NONE);
                     disk.slow(Duration.ZERO);
                 }
-                default -> throw new IllegalArgumentException("'" + state + "' is no state of a disk");
+                default -> throw new IllegalArgumentException("Invalid disk state '" + state + "'");
             }
         }
     }
@@ -119,7 +119,7 @@ public final class Faults {
     private void pairs(List<String> words, Pair change) {
         boolean both = words.get(1).equals("<->");
         if (!both && !words.get(1).equals("->")) {
-            throw new IllegalArgumentException("between two lists of nodes is -> or <->, not " + words.get(1));
+            throw new IllegalArgumentException("expected -> or <-> between two lists of nodes, not " + words.get(1));
         }
         for (int from : nodes(words.get(0))) {
             for (int to : nodes(words.get(2))) {

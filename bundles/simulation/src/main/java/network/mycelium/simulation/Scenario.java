@@ -58,7 +58,8 @@ public record Scenario(List<Step> steps) {
     public static Duration duration(String text) {
         Matcher matcher = DURATION.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no time; write 300ms, 2s or 1min");
+            throw new IllegalArgumentException(
+                    "Invalid time '" + text + "': expected a value such as 300ms, 2s or 1min");
         }
         long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

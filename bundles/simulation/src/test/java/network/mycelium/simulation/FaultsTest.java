@@ -76,7 +76,7 @@ class FaultsTest {
 
     @Test
     void what_makes_no_sense_is_refused_with_its_line() {
-        assertThatThrownBy(() -> Scenario.parse("soon crash 1")).hasMessageContaining("'soon' is no time");
+        assertThatThrownBy(() -> Scenario.parse("soon crash 1")).hasMessageContaining("Invalid time 'soon'");
         assertThatThrownBy(() -> Scenario.parse("1s")).hasMessageContaining("'1s' has no action");
         assertThatThrownBy(() -> Scenario.parse("2s heal\n1s heal")).hasMessageContaining("comes before");
         assertThatThrownBy(() -> faults.play(Scenario.parse("1s explode 1")))

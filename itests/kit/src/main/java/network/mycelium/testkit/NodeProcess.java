@@ -45,7 +45,7 @@ public final class NodeProcess implements AutoCloseable {
         String folder = System.getProperty("mycelium.dist", "");
         if (folder.isEmpty()) {
             throw new IllegalStateException(
-                    "No distribution to start nodes from: set the system property mycelium.dist to its folder.");
+                    "No distribution to start nodes from: set the system property mycelium.dist to its directory.");
         }
         return Path.of(folder);
     }
@@ -224,7 +224,7 @@ public final class NodeProcess implements AutoCloseable {
 
     private void signal(String signal) throws IOException, InterruptedException {
         if (new ProcessBuilder("kill", signal, Long.toString(pid())).start().waitFor() != 0) {
-            throw new IOException("no process " + pid() + " takes the signal " + signal);
+            throw new IOException("the process " + pid() + " cannot be sent the signal " + signal);
         }
     }
 

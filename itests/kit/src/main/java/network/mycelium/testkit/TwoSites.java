@@ -47,7 +47,7 @@ public final class TwoSites implements AutoCloseable {
             ip("link del %s", probe);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("network namespaces take root and iproute2: " + e.getMessage());
+            return Optional.of("network namespaces require root and iproute2: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.of("interrupted");

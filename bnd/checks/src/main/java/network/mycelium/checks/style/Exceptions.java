@@ -18,7 +18,7 @@ record Exceptions(List<Entry> entries) {
         lines.filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(line -> {
             String[] parts = line.split("\\s+", 3);
             if (parts.length < 3) {
-                throw new IllegalArgumentException("an exception is: RULE FILE REASON, not: " + line);
+                throw new IllegalArgumentException("Invalid exception: expected RULE FILE REASON, got: " + line);
             }
             entries.add(new Entry(parts[0], parts[1], parts[2]));
         });

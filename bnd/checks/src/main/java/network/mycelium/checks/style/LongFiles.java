@@ -17,7 +17,7 @@ record LongFiles(int limit) implements Rule {
                         file.path(),
                         limit + 1,
                         name(),
-                        "%d lines, where %d are the most; split it by idea"
+                        "%d lines exceed the limit of %d; split the file by responsibility"
                                 .formatted(file.lines().size(), limit)))
                 .toList();
     }

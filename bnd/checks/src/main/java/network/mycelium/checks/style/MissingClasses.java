@@ -39,7 +39,7 @@ record MissingClasses() implements Rule {
                 for (String name : tree ? classes(line) : Set.<String>of()) {
                     if (!there.contains(name)) {
                         problems.add(new Problem(
-                                page.path(), i + 1, name(), "there is no class " + name + "; name the one that is"));
+                                page.path(), i + 1, name(), "there is no class " + name + "; name an existing one"));
                     }
                 }
             }

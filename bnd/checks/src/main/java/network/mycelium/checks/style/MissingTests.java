@@ -29,7 +29,10 @@ record MissingTests() implements Rule {
                 while (test.find()) {
                     if (!there.contains(test.group(1))) {
                         problems.add(new Problem(
-                                file.path(), i + 1, name(), "there is no " + test.group(1) + "; name the one that is"));
+                                file.path(),
+                                i + 1,
+                                name(),
+                                "there is no " + test.group(1) + "; name an existing test"));
                     }
                 }
             }

@@ -30,12 +30,12 @@ final class Rules {
                     "left-over",
                     file -> true,
                     "\\b(TO" + "DO|FIX" + "ME|XX" + "X|HAC" + "K)\\b|^(<{7}|>{7}) ",
-                    "finish it, or say what is missing in the documentation"),
+                    "finish it, or document what is missing"),
             banned(
                     "path-of-a-machine",
                     file -> true,
                     "(^|[\\s\"'`(=:])/(work|root|Users|home/[a-z]+)/",
-                    "take the path from a setting, the home folder or a temporary one"),
+                    "take the path from a setting, the home directory or a temporary directory"),
             banned(
                     "sleeping-test",
                     file -> file.is("java") && file.isTest(),
@@ -45,7 +45,7 @@ final class Rules {
                     "disabled-test",
                     file -> file.is("java") && file.isTest(),
                     "^\\s*@(Disabled|Ignore)\\b",
-                    "mend the test or delete it; where a machine lacks something, assume it"),
+                    "fix the test or delete it; if a host may lack something, use an assumption"),
             banned(
                     "swallowed-error",
                     file -> file.is("java"),

@@ -40,7 +40,7 @@ public final class StyleCheck {
         problems.forEach(problem -> System.err.println("[ERROR] " + problem));
         if (!problems.isEmpty()) {
             System.err.printf(
-                    "[ERROR] %d breaches of style. What cannot be mended goes into exceptions.txt, with its reason.%n",
+                    "[ERROR] %d style violations. Fix them, or list them in exceptions.txt with a reason.%n",
                     problems.size());
             System.exit(1);
         }

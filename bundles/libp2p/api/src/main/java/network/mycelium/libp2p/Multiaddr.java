@@ -108,7 +108,7 @@ public record Multiaddr(List<Part> parts) {
             for (int i = 0; i < words.length; i++) {
                 String name = words[i];
                 Protocol protocol = Protocol.of(name)
-                        .orElseThrow(() -> new IllegalArgumentException("there is no protocol \"" + name + "\""));
+                        .orElseThrow(() -> new IllegalArgumentException("unknown protocol \"" + name + "\""));
                 String value = "";
                 if (protocol.size != 0) {
                     if (++i == words.length) {
@@ -120,7 +120,7 @@ public record Multiaddr(List<Part> parts) {
             }
             return new Multiaddr(parts);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("\"%s\" is no multiaddr: %s".formatted(text, e.getMessage()), e);
+            throw new IllegalArgumentException("Invalid multiaddr \"%s\": %s".formatted(text, e.getMessage()), e);
         }
     }
 
@@ -131,10 +131,11 @@ public record Multiaddr(List<Part> parts) {
         while (in.hasRemaining() && parts.size() <= MAX_PARTS) {
             long code = Varint.read(in);
             Protocol protocol = Protocol.of(code)
-                    .orElseThrow(() -> new IllegalArgumentException("There is no protocol of number " + code));
+                    .orElseThrow(() -> new IllegalArgumentException("Unknown protocol number " + code));
             long size = protocol.size >= 0 ? protocol.size : Varint.read(in);
             if (size > in.remaining() || size > MAX_NAME) {
-                throw new IllegalArgumentException("The value of %s is cut off or too long".formatted(protocol.label));
+                throw new IllegalArgumentException(
+                        "The value of %s is truncated or too long".formatted(protocol.label));
             }
             byte[] value = new byte[(int) size];
             in.get(value);
@@ -231,15 +232,15 @@ public record Multiaddr(List<Part> parts) {
                     return mapped;
                 }
             } catch (UnknownHostException e) {
-                throw new IllegalArgumentException("\"" + text + "\" is no IP address", e);
+                throw new IllegalArgumentException("\"" + text + "\" is not an IP address", e);
             }
         }
-        throw new IllegalArgumentException("\"" + text + "\" is no IP address of " + size + " bytes");
+        throw new IllegalArgumentException("\"" + text + "\" is not an IP address of " + size + " bytes");
     }
 
     private static byte[] port(String text) {
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 0xffff) {
-            throw new IllegalArgumentException("\"" + text + "\" is no port from 0 to 65535");
+            throw new IllegalArgumentException("\"" + text + "\" is not a port from 0 to 65535");
         }
         int port = Integer.parseInt(text);
         return new byte[] {(byte) (port >> 8), (byte) port};
@@ -250,7 +251,7 @@ public record Multiaddr(List<Part> parts) {
         if (bytes.length == 0
                 || bytes.length > MAX_NAME
                 || !text.chars().allMatch(c -> c > ' ' && c != '/' && c < 0x7f)) {
-            throw new IllegalArgumentException("a name is 1 to " + MAX_NAME + " visible characters");
+            throw new IllegalArgumentException("a name must have 1 to " + MAX_NAME + " visible characters");
         }
         return bytes;
     }

@@ -12,7 +12,7 @@ public record PeerId(Multihash hash) implements Comparable<PeerId> {
 
     public PeerId {
         if (hash.code() != Multicodec.IDENTITY.code() && hash.code() != Multicodec.SHA2_256.code()) {
-            throw new IllegalArgumentException("A peer id is an identity or a SHA-256 multihash, not " + hash);
+            throw new IllegalArgumentException("A peer id must be an identity or a SHA-256 multihash, not " + hash);
         }
     }
 
@@ -35,7 +35,7 @@ public record PeerId(Multihash hash) implements Comparable<PeerId> {
             }
             return new PeerId(cid.hash());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("\"%s\" is no peer id: %s".formatted(text, e.getMessage()), e);
+            throw new IllegalArgumentException("Invalid peer id \"%s\": %s".formatted(text, e.getMessage()), e);
         }
     }
 

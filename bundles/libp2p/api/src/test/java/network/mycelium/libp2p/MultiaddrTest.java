@@ -46,16 +46,16 @@ class MultiaddrTest {
     @CsvSource(delimiter = '|', textBlock = """
             ip4/1.2.3.4|does not begin with /
             /ip4|has no value
-            /ip4/1.2.3|is no IP address
-            /ip4/::1|is no IP address
-            /ip4/256.1.1.1|is no IP address
-            /ip4/localhost|is no IP address
-            /tcp/65536|is no port
-            /tcp/-1|is no port
-            /p2p/12D3|is no peer id
-            /nope/1|there is no protocol "nope"
+            /ip4/1.2.3|is not an IP address
+            /ip4/::1|is not an IP address
+            /ip4/256.1.1.1|is not an IP address
+            /ip4/localhost|is not an IP address
+            /tcp/65536|is not a port
+            /tcp/-1|is not a port
+            /p2p/12D3|Invalid peer id
+            /nope/1|unknown protocol "nope"
             /dns/|has no value
-            /ip4/1.2.3.4//tcp/1|there is no protocol ""
+            /ip4/1.2.3.4//tcp/1|unknown protocol ""
             """)
     void bad_text_is_refused_with_its_reason(String text, String reason) {
         assertThatThrownBy(() -> Multiaddr.parse(text))
@@ -106,7 +106,7 @@ class MultiaddrTest {
                 .isEqualTo(id)
                 .hasToString(ID);
         assertThat(PeerId.parse(id.bytes())).isEqualTo(id);
-        assertThatThrownBy(() -> PeerId.parse("QmFoo")).hasMessageContaining("is no peer id");
+        assertThatThrownBy(() -> PeerId.parse("QmFoo")).hasMessageContaining("Invalid peer id");
     }
 
     @Test

@@ -112,7 +112,7 @@ public final class MemoryHost implements Host, AutoCloseable {
         }
         MemoryHost far = network.find(peer)
                 .filter(host -> network.reachable(id, host.id))
-                .orElseThrow(() -> new Libp2pException(Kind.UNREACHABLE, peer + " is not reached"));
+                .orElseThrow(() -> new Libp2pException(Kind.UNREACHABLE, peer + " is unreachable"));
         refuse(far, true);
         far.refuse(this, false);
         MemoryConnection.pause(2 * network.delay(id, peer).toNanos());

@@ -74,7 +74,7 @@ public final class Ram implements Replication, UnusableSettings {
             }
         } catch (IllegalArgumentException e) {
             unusable = Map.of(RamConfig.PID + "/throttle", "throttle: " + e.getMessage());
-            LOG.log(Level.WARNING, "The setting throttle of {0} is left out: {1}", RamConfig.PID, e.getMessage());
+            LOG.log(Level.WARNING, "Ignoring the setting throttle of {0}: {1}", RamConfig.PID, e.getMessage());
         }
     }
 
@@ -156,8 +156,7 @@ public final class Ram implements Replication, UnusableSettings {
     private PrimarySession session(String guest) {
         return node.primary(guest)
                 .orElseThrow(() -> new IllegalStateException(
-                        "No guest %s of this node has a copy elsewhere; `ram status` names those that have."
-                                .formatted(guest)));
+                        "This node has no VM %s with a standby. See `ram status`.".formatted(guest)));
     }
 
     /// Copies of guests that run elsewhere.
@@ -168,7 +167,7 @@ public final class Ram implements Replication, UnusableSettings {
     /// Why no guest can go on alone now; empty if it can.
     public String fencingProblem() {
         Fencing here = fencing;
-        return here == null ? "nobody grants fences to this node" : here.problem();
+        return here == null ? "no spore grants fencing leases to this node" : here.problem();
     }
 
     @Deactivate

@@ -10,16 +10,15 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     int FAILURE_TIMEOUT_MILLIS = 400;
 
     @AttributeDefinition(
-            description = "Milliseconds between two epochs of a guest: its answers are held for about as long, and each"
-                    + " epoch pauses it for some milliseconds",
+            description = "Milliseconds between two checkpoints of a VM. Its output is buffered for about as long, and"
+                    + " each checkpoint pauses it for some milliseconds",
             min = "10",
             max = "10000")
     int interval() default 100;
 
     @AttributeDefinition(
-            description =
-                    "How a guest is slowed whose changes wait for the link: linear FROM MOST, exponential FROM MOST"
-                            + " EXPONENT, or custom FROM MOST X Y X Y ...; empty: as suits the link")
+            description = "How a VM is throttled when replication falls behind: linear FROM MOST, exponential FROM"
+                    + " MOST EXPONENT, or custom FROM MOST X Y X Y ...; empty: chosen for the link")
     String throttle() default "";
 
     @AttributeDefinition(

@@ -149,12 +149,12 @@ final class RamNode implements AutoCloseable {
             Delimited.write(stream, Codec.encode(begin));
             String refusal = Codec.refusal(Delimited.read(stream.input(), MAX_OPENING));
             if (!refusal.isEmpty()) {
-                throw new IOException("%s keeps no copy of %s: %s".formatted(backup, begin.guest(), refusal));
+                throw new IOException("%s refuses a standby of %s: %s".formatted(backup, begin.guest(), refusal));
             }
         } catch (Libp2pException e) {
             if (e.kind() == Libp2pException.Kind.UNSUPPORTED) {
                 throw new IOException(
-                        "%s keeps no copy of %s: it lacks the component ram, or has another version of it"
+                        "%s cannot run a standby of %s: it lacks the component ram, or has another version of it"
                                 .formatted(backup, begin.guest()),
                         e);
             }
@@ -203,14 +203,14 @@ final class RamNode implements AutoCloseable {
                 && (!isStraight || copy.primary().equals(stream.peer()))) {
             copy.serve(stream, join.salt());
         } else if (isStraight) {
-            Delimited.write(stream, Codec.encode(new Reply.Failure("it has no copy any more")));
+            Delimited.write(stream, Codec.encode(new Reply.Failure("it no longer has a standby")));
         }
     }
 
     /// @return why not; empty if it does
     private String keep(Begin begin, PeerId primary) {
         if (!members.isTrusted(primary)) {
-            return "it keeps guests of members with standard access alone";
+            return "it accepts standbys only from members with standard access";
         }
         GuestHost here = guests.get();
         if (here == null) {
@@ -218,7 +218,7 @@ final class RamNode implements AutoCloseable {
         }
         clean();
         if (copies().stream().anyMatch(copy -> copy.guest().equals(begin.guest()))) {
-            return "it has another copy still";
+            return "it still has another standby";
         }
         try {
             sessions.put(
@@ -226,7 +226,7 @@ final class RamNode implements AutoCloseable {
                     new BackupSession(node, begin, primary, here.standby(begin.guest(), begin.description())).start());
             return "";
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "no copy of {0} is kept: {1}", begin.guest(), e.getMessage());
+            LOG.log(Level.WARNING, "cannot run a standby of {0}: {1}", begin.guest(), e.getMessage());
             return e.getMessage();
         }
     }

@@ -195,7 +195,7 @@ class FaultsTest {
     @Test
     void a_node_that_cannot_have_the_copy_says_why() throws Exception {
         pair.refusal = "its QEMU is of version 7, the guest's of version 9";
-        assertThatThrownBy(pair::begin).hasMessageContaining("keeps no copy of guest: its QEMU is of version 7");
+        assertThatThrownBy(pair::begin).hasMessageContaining("refuses a standby of guest: its QEMU is of version 7");
         pair.there.close();
         pair.second.handle("/mycelium/ram/2.0.0", new Liar());
         await().until(() ->

@@ -88,7 +88,7 @@ public final class Adding implements AutoCloseable {
             made = folder(path, name, metadata(path, facts));
         } else {
             throw new IOException(
-                    "%s is neither a file nor a folder nor a link. Add what is beside it.".formatted(path));
+                    "%s is not a file, directory or link. Add the other entries separately.".formatted(path));
         }
         listener.added(name, made);
         return made;

@@ -120,7 +120,7 @@ public final class Content {
     /// Stores a block.
     public Cid put(Block block, Optional<String> pin) throws IOException {
         if (block.data().length > Block.MAX) {
-            throw new IOException("A block has %d bytes at most, not %d. Add it as a file."
+            throw new IOException("A block is limited to %d bytes, got %d. Add it as a file."
                     .formatted(Block.MAX, block.data().length));
         }
         try (Hold hold = store.hold()) {

@@ -27,7 +27,7 @@ public record ContentPath(Cid root, List<String> names) {
         }
         if (rest.startsWith("/")) {
             throw new IllegalArgumentException(
-                    "A path begins with /ipfs/ and a CID, or with the CID, not as %s.".formatted(text));
+                    "Invalid path %s: expected /ipfs/CID or a CID at its start.".formatted(text));
         }
         List<String> parts = Arrays.stream(rest.split("/"))
                 .filter(name -> !name.isEmpty() && !name.equals("."))
@@ -38,7 +38,7 @@ public record ContentPath(Cid root, List<String> names) {
         try {
             return new ContentPath(Cid.parse(parts.getFirst()), parts.subList(1, parts.size()));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("%s is no CID: %s".formatted(parts.getFirst(), e.getMessage()), e);
+            throw new IllegalArgumentException("Invalid CID %s: %s".formatted(parts.getFirst(), e.getMessage()), e);
         }
     }
 

@@ -43,14 +43,14 @@ final class FileTarget implements TreeTarget {
     static List<String> write(Cid cid, Reading reading, Path target, Symlinks symlinks, LongConsumer progress)
             throws IOException {
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException("%s is there already. Give another name, or move it away.".formatted(target));
+            throw new IOException("%s already exists. Choose another name, or move it.".formatted(target));
         }
         String name = target.getFileName().toString();
         Path part = target.resolveSibling(".%s.%s".formatted(name, UUID.randomUUID()));
         try {
             List<String> leftOut = TreeWalk.give(cid, name, reading, new FileTarget(part, progress), symlinks);
             if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("%s is a symlink that leads elsewhere: %s".formatted(cid, leftOut));
+                throw new IOException("%s is a symlink that points elsewhere: %s".formatted(cid, leftOut));
             }
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             return leftOut;
@@ -100,7 +100,7 @@ final class FileTarget implements TreeTarget {
         try {
             return slash < 0 ? root : root.resolve(path.substring(slash + 1));
         } catch (InvalidPathException e) {
-            throw new IOException("This system has no file called %s: %s".formatted(path, e.getReason()), e);
+            throw new IOException("Invalid file name %s for this system: %s".formatted(path, e.getReason()), e);
         }
     }
 

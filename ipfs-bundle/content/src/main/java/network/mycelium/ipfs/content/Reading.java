@@ -75,7 +75,7 @@ public final class Reading implements AutoCloseable {
     public Cid find(ContentPath path) throws IOException {
         Place place = resolve(path);
         if (!place.within().isEmpty()) {
-            throw new NotThereException("%s is a part of the value %s, no file.".formatted(path, place.cid()));
+            throw new NotThereException("%s is a part of the value %s, not a file.".formatted(path, place.cid()));
         }
         return place.cid();
     }

@@ -53,7 +53,7 @@ final class Resolver {
             }
             links += used == 0 ? 1 : 0;
             if (links > MAX_LINKS) {
-                throw new NotThereException("%s leads over more than %d links.".formatted(path, MAX_LINKS));
+                throw new NotThereException("%s follows more than %d links.".formatted(path, MAX_LINKS));
             }
             at = next;
             names = names.subList(used, names.size());
@@ -90,10 +90,10 @@ final class Resolver {
                 case DAG_PB -> DagPb.decode(block.data()).value();
                 case DAG_CBOR -> DagCbor.decode(block.data());
                 case DAG_JSON, JSON -> DagJson.decode(block.data());
-                default -> throw new IOException("Values of the codec %s are not read".formatted(codec.label()));
+                default -> throw new IOException("The codec %s is not supported".formatted(codec.label()));
             };
         } catch (IllegalArgumentException e) {
-            throw new IOException("%s is no good %s: %s".formatted(cid, codec.label(), e.getMessage()), e);
+            throw new IOException("%s is not valid %s: %s".formatted(cid, codec.label(), e.getMessage()), e);
         }
     }
 }

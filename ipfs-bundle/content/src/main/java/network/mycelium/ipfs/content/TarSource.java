@@ -63,7 +63,7 @@ final class TarSource {
                 case FILE -> adding.file(archive.content(), metadata(entry));
                 default ->
                     throw new TarException(
-                            "The archive has \"%s\", which is neither a file nor a folder nor a link. Leave it out."
+                            "The archive has \"%s\", which is not a file, directory or link. Leave it out."
                                     .formatted(entry.name()));
             };
             put(parts, entry, made);
@@ -77,11 +77,11 @@ final class TarSource {
                 .toList();
         if (name.startsWith("/") || parts.contains("..")) {
             throw new TarException(
-                    "The archive has the name \"%s\", which leads out of it. Pack it with names from its folder on."
+                    "The archive has the name \"%s\", which leads out of it. Pack it with relative names."
                             .formatted(name));
         }
         if (name.indexOf('\uFFFD') >= 0) {
-            throw new TarException("The archive has the name \"%s\", which is no UTF-8.".formatted(name));
+            throw new TarException("The archive has the name \"%s\", which is not UTF-8.".formatted(name));
         }
         return parts;
     }
@@ -114,8 +114,9 @@ final class TarSource {
     }
 
     private static TarException twofold(String part, TarEntry entry) {
-        return new TarException("The archive has \"%s\", but \"%s\" is a folder and something else in it."
-                .formatted(entry.name(), part));
+        return new TarException(
+                "The archive has \"%s\", but \"%s\" is both a directory and another kind of entry in it."
+                        .formatted(entry.name(), part));
     }
 
     private Entry linked(TarEntry entry) throws TarException {
@@ -126,15 +127,16 @@ final class TarSource {
         if (node instanceof Leaf(Entry target)) {
             return target;
         }
-        throw new TarException("The archive has \"%s\" as a link to \"%s\", which is no file before it."
+        throw new TarException("The archive has \"%s\" as a link to \"%s\", which is not an earlier file."
                 .formatted(entry.name(), entry.link()));
     }
 
     private void take(String name) throws TarException {
         room -= ENTRY + 2L * name.length();
         if (room < 0) {
-            throw new TarException("The archive has more files than this node has memory for. Unpack it, and add the"
-                    + " folder, or give the node more by -Xmx.");
+            throw new TarException(
+                    "The archive has more files than fit in this node's memory. Unpack it and add the directory,"
+                            + " or raise -Xmx.");
         }
     }
 

@@ -62,7 +62,7 @@ final class TreeWalk {
                 || name.indexOf(0) >= 0
                 || WINDOWS && name.matches(".*[\\\\:].*");
         if (isOdd) {
-            throw new IOException("%s has an entry that no file can be called: '%s'.".formatted(where, name));
+            throw new IOException("%s has an entry with an invalid file name: '%s'.".formatted(where, name));
         }
         return name;
     }
@@ -70,7 +70,7 @@ final class TreeWalk {
     private void give(Cid cid, String path) throws IOException {
         // This also ends trees that are small and have endless paths.
         if (path.length() > target.longestPath()) {
-            throw new IOException("A path in the tree has more than the %d characters for which there is room: %s…"
+            throw new IOException("A path in the tree exceeds the limit of %d characters: %s…"
                     .formatted(target.longestPath(), path.substring(0, Math.min(60, path.length()))));
         }
         if (++entries > MAX_ENTRIES) {
@@ -95,7 +95,7 @@ final class TreeWalk {
         } else if (stat.type() == Type.FILE) {
             target.file(path, stat, reading);
         } else {
-            throw new IOException("%s is no file, directory or symlink.".formatted(cid));
+            throw new IOException("%s is not a file, directory or symlink.".formatted(cid));
         }
     }
 

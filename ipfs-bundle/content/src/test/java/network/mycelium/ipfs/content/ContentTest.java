@@ -94,7 +94,7 @@ class ContentTest {
                         .start()
                         .waitFor())
                 .isZero();
-        assertThatThrownBy(() -> node.content.add(tree, AddOptions.DEFAULT)).hasMessageContaining("pipe is neither");
+        assertThatThrownBy(() -> node.content.add(tree, AddOptions.DEFAULT)).hasMessageContaining("pipe is not a file");
     }
 
     @Test

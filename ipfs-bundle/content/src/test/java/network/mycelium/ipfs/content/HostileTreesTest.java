@@ -105,7 +105,7 @@ class HostileTreesTest {
     void names_that_lead_elsewhere_are_refused_and_nothing_is_left() throws Exception {
         Cid file = text("x");
         for (String name : List.of("..", ".", "", "/etc/x", "../x", "a/b", "a\0b")) {
-            refused(directory(Link.of(file, "good", 1), Link.of(file, name, 1)), "no file can be called");
+            refused(directory(Link.of(file, "good", 1), Link.of(file, name, 1)), "an invalid file name");
         }
     }
 
@@ -146,7 +146,7 @@ class HostileTreesTest {
         Files.createSymbolicLink(folder.resolve("link"), folder.resolve("nowhere"));
         for (String name : List.of("there", "link")) {
             assertThatThrownBy(() -> reading.writeTo(text("yours"), folder.resolve(name)))
-                    .hasMessageContaining("is there already");
+                    .hasMessageContaining("already exists");
         }
         assertThat(folder.resolve("there")).hasContent("mine");
         assertThat(folder.resolve("nowhere")).doesNotExist();
@@ -158,7 +158,7 @@ class HostileTreesTest {
         for (int i = 0; i < 10_000; i++) {
             tree = directory(Link.of(tree, "a", 1));
         }
-        refused(tree, "for which there is room");
+        refused(tree, "exceeds the limit");
         var car = new ByteArrayOutputStream();
         assertThat(reading.writeCar(List.of(tree), car)).isEqualTo(10_002);
         var names = new ArrayList<String>();
@@ -191,7 +191,7 @@ class HostileTreesTest {
     void a_file_that_lies_about_its_size_leaves_nothing() throws Exception {
         Cid leaf = text("seven b");
         Cid liar = node(Type.FILE, List.of(new Link(leaf, Optional.of(""), OptionalLong.of(7))), List.of(9L));
-        refused(directory(Link.of(liar, "liar", 9)), "another length than is said");
+        refused(directory(Link.of(liar, "liar", 9)), "its length differs");
     }
 
     @Test
@@ -211,7 +211,7 @@ class HostileTreesTest {
         car[car.length - 1]++;
         assertThatThrownBy(() -> node.content.readCar(new ByteArrayInputStream(car), Optional.of("")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("other bytes than its name says");
+                .hasMessageContaining("does not match its CID");
         assertThatThrownBy(
                         () -> node.content.readCar(new ByteArrayInputStream(car, 0, car.length - 2), Optional.of("")))
                 .isInstanceOf(IOException.class);

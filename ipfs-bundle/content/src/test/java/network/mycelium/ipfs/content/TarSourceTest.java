@@ -103,9 +103,11 @@ class TarSourceTest {
 
     @Test
     void nothing_is_written_through_a_link_or_below_a_file() {
-        refused(new TarMaker().symlink("a", "/etc").file("a/passwd", "x"), "a folder and something else");
-        refused(new TarMaker().file("a", "x").folder("a"), "a folder and something else");
-        refused(new TarMaker().file("a/b", "x").file("a", "x"), "a folder and something else");
+        refused(
+                new TarMaker().symlink("a", "/etc").file("a/passwd", "x"),
+                "both a directory and another kind of entry");
+        refused(new TarMaker().file("a", "x").folder("a"), "both a directory and another kind of entry");
+        refused(new TarMaker().file("a/b", "x").file("a", "x"), "both a directory and another kind of entry");
     }
 
     @Test
@@ -113,9 +115,9 @@ class TarSourceTest {
         Path out = written(new TarMaker().file(".a", "x").link("b/c", "./.a"), AddOptions.DEFAULT);
         assertThat(out.resolve("b/c")).hasContent("x");
         assertThat(out.resolve(".a")).doesNotExist();
-        refused(new TarMaker().link("b", "a").file("a", "x"), "no file before it");
-        refused(new TarMaker().folder("a").link("b", "a"), "no file before it");
-        refused(new TarMaker().device("dev/null"), "neither a file nor a folder nor a link");
+        refused(new TarMaker().link("b", "a").file("a", "x"), "not an earlier file");
+        refused(new TarMaker().folder("a").link("b", "a"), "not an earlier file");
+        refused(new TarMaker().device("dev/null"), "not a file, directory or link");
     }
 
     @Test
@@ -165,7 +167,7 @@ class TarSourceTest {
                         new TarSource(adding, ALL, AddListener.NONE, 1 << 20).add(in);
                     }
                 })
-                .hasMessageContaining("more files than this node has memory for");
+                .hasMessageContaining("more files than fit in this node's memory");
     }
 
     @Test

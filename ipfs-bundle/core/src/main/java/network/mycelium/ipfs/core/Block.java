@@ -61,8 +61,7 @@ public final class Block {
         if (!hashed) {
             Multihash hash = cid.hash();
             Multicodec algorithm = Multicodec.of(hash.code())
-                    .orElseThrow(() ->
-                            new IllegalArgumentException("No hash of the code %#x is known".formatted(hash.code())));
+                    .orElseThrow(() -> new IllegalArgumentException("Unknown hash code %#x".formatted(hash.code())));
             hashed = Multihash.digest(algorithm, data, hash.digest().length).equals(hash);
         }
         return hashed;

@@ -68,7 +68,7 @@ final class Downloads implements AutoCloseable {
         Coming block;
         synchronized (this) {
             if (closed) {
-                throw new IOException("%s cannot be fetched: the exchange has ended".formatted(cid));
+                throw new IOException("%s cannot be fetched: the exchange has stopped".formatted(cid));
             }
             block = coming.computeIfAbsent(hash, any -> new Coming());
             block.users++;
@@ -86,10 +86,10 @@ final class Downloads implements AutoCloseable {
             return new Block(cid, block.data.get(patience.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             throw new IOException(
-                    "%s did not come within %s s: %s".formatted(cid, patience.toSeconds(), story(hash)), e);
+                    "%s did not arrive within %s s: %s".formatted(cid, patience.toSeconds(), story(hash)), e);
         } catch (ExecutionException e) {
             throw new IOException(
-                    "%s cannot be had: %s".formatted(cid, e.getCause().getMessage()), e);
+                    "%s cannot be fetched: %s".formatted(cid, e.getCause().getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while " + cid + " is fetched");
@@ -169,7 +169,7 @@ final class Downloads implements AutoCloseable {
             partners.received(peer, size);
             keep(block, arrival.sessions(), waiting);
         } else if (arrival.verdict() == Verdict.FALSE && partners.lied(peer) == 1) {
-            LOG.log(Level.WARNING, "{0} sends blocks that are none that were asked for", peer);
+            LOG.log(Level.WARNING, "{0} sent blocks that match no request", peer);
         }
     }
 
@@ -260,7 +260,7 @@ final class Downloads implements AutoCloseable {
             try {
                 peerSenders.of(peer).write(Message.wants(news), bytes -> {});
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "{0} cannot be asked for blocks: {1}", peer, e.getMessage());
+                LOG.log(Level.DEBUG, "Cannot request blocks from {0}: {1}", peer, e.getMessage());
                 synchronized (this) {
                     told.remove(peer);
                 }
@@ -278,7 +278,8 @@ final class Downloads implements AutoCloseable {
     public void close() {
         synchronized (this) {
             closed = true;
-            coming.values().forEach(each -> each.data.completeExceptionally(new IOException("the exchange has ended")));
+            coming.values()
+                    .forEach(each -> each.data.completeExceptionally(new IOException("the exchange has stopped")));
         }
         finder.close();
         peerSenders.close();

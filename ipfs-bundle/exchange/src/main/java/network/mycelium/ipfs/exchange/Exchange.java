@@ -161,9 +161,9 @@ public final class Exchange implements AutoCloseable {
                 registration.close();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                failure = new InterruptedIOException("interrupted while bitswap ends");
+                failure = new InterruptedIOException("interrupted while stopping bitswap");
             } catch (Exception e) {
-                failure = new IOException("bitswap could not be taken back: " + e.getMessage(), e);
+                failure = new IOException("cannot unregister bitswap: " + e.getMessage(), e);
             }
         }
         registrations.clear();

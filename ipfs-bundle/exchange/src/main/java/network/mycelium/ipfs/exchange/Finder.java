@@ -60,10 +60,10 @@ final class Finder implements AutoCloseable {
                     reach(peer, addresses);
                 }
             });
-            tell(cid, found.isEmpty() ? "nobody else is known to have it" : "it is said to be at " + found);
+            tell(cid, found.isEmpty() ? "no other provider is known" : "its providers are " + found);
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "Who has {0} cannot be found: {1}", cid, e.getMessage());
-            tell(cid, "others cannot be found: " + e.getMessage());
+            LOG.log(Level.DEBUG, "Cannot find providers of {0}: {1}", cid, e.getMessage());
+            tell(cid, "the provider lookup failed: " + e.getMessage());
         } finally {
             searches.remove(Thread.currentThread());
         }

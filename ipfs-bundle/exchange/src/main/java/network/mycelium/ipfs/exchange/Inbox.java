@@ -75,7 +75,7 @@ final class Inbox implements ProtocolHandler {
             }
             read(stream, peer, visitor);
         } catch (IllegalArgumentException e) {
-            throw new IOException("%s breaks the protocol bitswap: %s".formatted(peer, e.getMessage()), e);
+            throw new IOException("%s violated the bitswap protocol: %s".formatted(peer, e.getMessage()), e);
         } finally {
             visitors.computeIfPresent(peer, (id, known) -> known.streams.decrementAndGet() == 0 ? null : known);
         }

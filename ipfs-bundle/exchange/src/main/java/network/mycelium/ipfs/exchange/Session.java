@@ -59,7 +59,7 @@ public final class Session implements BlockSource, AutoCloseable {
             return here.get();
         }
         if (patience.isZero()) {
-            throw new IOException("%s is not on this node, and no other is to be asked".formatted(cid));
+            throw new IOException("%s is not on this node, and the request is offline".formatted(cid));
         }
         if (downloads == null) {
             throw new IOException("%s is not on this node, and the exchange with others is off".formatted(cid));

@@ -135,7 +135,7 @@ final class Uploads implements AutoCloseable {
                     peer,
                     blocks.stream().mapToLong(block -> block.data().length).sum());
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} did not take what it wanted: {1}", peer, e.getMessage());
+            LOG.log(Level.DEBUG, "{0} did not accept the blocks that it requested: {1}", peer, e.getMessage());
             disconnected(peer);
         } finally {
             synchronized (this) {
@@ -149,7 +149,10 @@ final class Uploads implements AutoCloseable {
     void tick() {
         if (room.isFull()) {
             room.evict().ifPresent(peer -> {
-                LOG.log(Level.INFO, "{0} takes blocks too slowly while others wait: it has to ask again", peer);
+                LOG.log(
+                        Level.INFO,
+                        "{0} reads blocks too slowly while other peers wait; its requests are dropped",
+                        peer);
                 synchronized (this) {
                     engine.gone(peer);
                     engine.rest(peer, System.nanoTime() + REST);

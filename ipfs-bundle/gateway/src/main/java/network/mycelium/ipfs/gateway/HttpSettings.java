@@ -39,11 +39,11 @@ public record HttpSettings(
         String port = text.substring(colon + 1);
         if (colon < 1 || !port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65_535) {
             throw new IllegalArgumentException(
-                    "An address is off, or a host and a port such as 127.0.0.1:8080, not '%s'".formatted(text));
+                    "Invalid address '%s': expected off, or host:port such as 127.0.0.1:8080".formatted(text));
         }
         var address = new InetSocketAddress(text.substring(0, colon), Integer.parseInt(port));
         if (address.isUnresolved()) {
-            throw new IllegalArgumentException("No host is known as '%s'".formatted(text.substring(0, colon)));
+            throw new IllegalArgumentException("Unknown host '%s'".formatted(text.substring(0, colon)));
         }
         return Optional.of(address);
     }

@@ -68,7 +68,7 @@ final class Announcer {
                 }
             }
         } catch (InterruptedException e) {
-            LOG.log(Level.DEBUG, "pins are told no more");
+            LOG.log(Level.DEBUG, "pins are no longer announced");
         }
     }
 
@@ -79,7 +79,7 @@ final class Announcer {
             retries = 0;
             return !thread.isInterrupted();
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "nobody was told of {0}: {1}", cid, e.getMessage());
+            LOG.log(Level.DEBUG, "cannot announce {0}: {1}", cid, e.getMessage());
             next = System.nanoTime() + backoff.delay(retries++).toNanos();
             return false;
         }

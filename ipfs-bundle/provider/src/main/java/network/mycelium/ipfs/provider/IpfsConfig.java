@@ -9,28 +9,24 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String PID = "network.mycelium.ipfs";
 
     @AttributeDefinition(
-            description = "What the blocks may take on the disk, such as 10GB; without it 10 GB, or half of what is"
-                    + " free if that is less" + " (format: size)")
+            description = "Disk space for blocks, such as 10GB. Default: 10 GB, or half of the free space if that is"
+                    + " less (format: size)")
     String quota() default "";
 
-    @AttributeDefinition(
-            description = "Seconds for which a block is waited for when others are asked for it",
-            min = "1",
-            max = "3600")
+    @AttributeDefinition(description = "Timeout in seconds for fetching a block from peers", min = "1", max = "3600")
     int patience_seconds() default 30;
 
     @AttributeDefinition(
-            description = "Where browsers and tools read content by HTTP, such as 127.0.0.1:8080; off for nowhere."
-                    + " Whoever reaches it may read all that this node can get" + " (format: off | host:port)")
+            description = "Address of the HTTP gateway, such as 127.0.0.1:8080, or off. Every client that reaches it"
+                    + " can read all content that this node can fetch (format: off | host:port)")
     String gateway() default "off";
 
     @AttributeDefinition(
-            description = "Where `ipfs --api` and libraries for Kubo reach this node, such as 127.0.0.1:5001; off for"
-                    + " nowhere. Whoever reaches it may add, read and unpin all, so keep it on this machine"
-                    + " (format: off | host:port)")
+            description = "Address of the Kubo RPC API, such as 127.0.0.1:5001, or off. Every client that reaches it"
+                    + " can add, read and unpin all content, so keep it on loopback (format: off | host:port)")
     String api() default "off";
 
     @AttributeDefinition(
-            description = "CIDs that the gateway gives to nobody, also as a part of something else" + " (format: cid)")
+            description = "CIDs that the gateway refuses to serve, also as a part of other content (format: cid)")
     String[] refused() default {};
 }

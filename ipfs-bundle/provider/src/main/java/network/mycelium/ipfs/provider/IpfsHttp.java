@@ -76,8 +76,9 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
                 var served = new HttpAccess(
                         settings, node.content(), node.store(), node.store().pins(), node.exchange(), host);
                 access = Optional.of(served);
-                served.gateway().ifPresent(at -> LOG.log(Level.INFO, "Content is read at http:/{0}/ipfs/", at));
-                served.api().ifPresent(at -> LOG.log(Level.INFO, "Commands of IPFS tools are taken at {0}", at));
+                served.gateway()
+                        .ifPresent(at -> LOG.log(Level.INFO, "The IPFS gateway listens on http:/{0}/ipfs/", at));
+                served.api().ifPresent(at -> LOG.log(Level.INFO, "The IPFS RPC API listens on {0}", at));
             }
         } catch (IOException | IllegalArgumentException e) {
             problem = Optional.of(e.getMessage());

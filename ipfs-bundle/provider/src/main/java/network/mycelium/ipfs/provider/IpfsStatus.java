@@ -63,18 +63,18 @@ public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
         long quota = node.blocks().quota();
         if (bytes > quota / 10 * 9) {
             problems.add(new Problem(
-                    "blocks take %s of %s, and nothing is stored beyond that"
+                    "blocks use %s of %s; no more can be stored beyond the quota"
                             .formatted(Sizes.text(bytes), Sizes.text(quota)),
                     "unpin something and run `ipfs gc`, or raise the setting quota of network.mycelium.ipfs"));
         }
         int damaged = node.blocks().quarantined().size();
         if (damaged > 0) {
             problems.add(new Problem(
-                    "%d blocks are damaged".formatted(damaged),
-                    "have others give them again by `ipfs scrub`, and look after the disk"));
+                    "%d blocks are corrupt".formatted(damaged),
+                    "run `ipfs scrub` to repair them from peers, and check the disk"));
         }
         for (String problem : node.blocks().problems()) {
-            problems.add(new Problem(problem, "look at `ipfs pin ls`, and pin again what is missing"));
+            problems.add(new Problem(problem, "see `ipfs pin ls`, and pin the missing content again"));
         }
         List<Cid> shallow = node.store().pins().withUnknownLinks();
         if (!shallow.isEmpty()) {
@@ -109,19 +109,19 @@ public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
         return List.of(
                 gauge(
                         "mycelium_ipfs_blocks",
-                        "Blocks of this node.",
+                        "Blocks stored on this node.",
                         node.blocks().count()),
                 gauge(
                         "mycelium_ipfs_bytes",
-                        "What they take on the disk.",
+                        "Disk space that blocks use.",
                         node.blocks().bytes()),
                 gauge(
                         "mycelium_ipfs_quota_bytes",
-                        "What they may take.",
+                        "Disk quota for blocks.",
                         node.blocks().quota()),
                 gauge(
                         "mycelium_ipfs_peers",
-                        "Nodes with whom blocks are exchanged.",
+                        "Peers that this node exchanges blocks with.",
                         node.exchange().partners().size()));
     }
 

@@ -304,7 +304,7 @@ public final class NetworkReplicas implements Replicas, ContentCopies, DrainPart
         try {
             while (find(root).holders().stream().allMatch(self::equals)) {
                 if (replication.overview().members() < 2) {
-                    throw new IOException("No other member is there that could keep it");
+                    throw new IOException("No other member can store it");
                 }
                 if (System.nanoTime() - until >= 0) {
                     throw new IOException("No other member has %s after %d s".formatted(root, patience.toSeconds()));

@@ -28,15 +28,16 @@ public record Quota(long bytes, Optional<String> problem) {
             if (bytes > free) {
                 return new Quota(
                         otherwise.getAsLong(),
-                        Optional.of("the quota '%s' is more than the %s that are free"
-                                .formatted(setting, Sizes.text(free))));
+                        Optional.of(
+                                "the quota '%s' exceeds the free space of %s".formatted(setting, Sizes.text(free))));
             }
             if (bytes >= LEAST) {
                 return new Quota(bytes);
             }
-            return new Quota(LEAST, Optional.of("the quota '%s' is less than 1 MiB, the least".formatted(setting)));
+            return new Quota(LEAST, Optional.of("the quota '%s' is below the minimum of 1 MiB".formatted(setting)));
         } catch (IllegalArgumentException e) {
-            return new Quota(otherwise.getAsLong(), Optional.of("the quota '%s' is no size".formatted(setting)));
+            return new Quota(
+                    otherwise.getAsLong(), Optional.of("the quota '%s' is not a valid size".formatted(setting)));
         }
     }
 }

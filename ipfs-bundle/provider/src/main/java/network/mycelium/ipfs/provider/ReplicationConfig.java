@@ -9,29 +9,29 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String PID = "network.mycelium.ipfs.replicas";
 
     @AttributeDefinition(
-            description = "How much the pins of this node matter, unless one is told otherwise; off if no others should"
-                    + " keep them (format: critical | sensitive | standard | public | off)")
+            description = "Default storage class of this node's pins; off disables their replication (format: critical"
+                    + " | sensitive | standard | public | off)")
     String storage_class() default "standard";
 
     @AttributeDefinition(
-            description = "Percent of the blocks' quota that replicas for others may take",
+            description = "Percentage of the block quota that replicas of other members' pins may use",
             min = "0",
             max = "100")
     int percent() default 50;
 
     @AttributeDefinition(
-            description = "How many replicas there are beyond the least. Set it alike on all nodes (format: adaptive"
+            description = "Strategy for replicas beyond the minimum. Use the same value on all nodes (format: adaptive"
                     + " | periodic | demand_based | full | geographical | load_balanced | hybrid)")
     String strategy() default "adaptive";
 
     @AttributeDefinition(
-            description = "Which nodes are preferred; empty for what the strategy says. Set it alike on all nodes"
-                    + " (format: even | hierarchy_aware | geographic_distribution | trust_diversification"
-                    + " | performance_optimized | emptiest | regions_by_space)")
+            description = "Which nodes are preferred for replicas; empty uses the strategy's default. Use the same"
+                    + " value on all nodes (format: even | hierarchy_aware | geographic_distribution |"
+                    + " trust_diversification | performance_optimized | emptiest | regions_by_space)")
     String layout() default "";
 
     @AttributeDefinition(
-            description = "How threatened the network is at least, for 0, 2, 3 or 5 replicas more"
-                    + " (format: none | raised | high | severe)")
+            description =
+                    "Minimum threat level, which adds 0, 2, 3 or 5 replicas (format: none | raised | high | severe)")
     String threat() default "none";
 }

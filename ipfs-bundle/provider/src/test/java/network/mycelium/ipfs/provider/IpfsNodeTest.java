@@ -131,7 +131,7 @@ class IpfsNodeTest {
             }
             assertThat(new IpfsStatus(one.ipfs).look().problems())
                     .extracting(Problem::problem)
-                    .containsExactly("1 blocks are damaged");
+                    .containsExactly("1 blocks are corrupt");
         }
     }
 

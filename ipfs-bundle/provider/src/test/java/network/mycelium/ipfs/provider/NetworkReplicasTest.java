@@ -86,7 +86,7 @@ class NetworkReplicasTest {
             assertThatThrownBy(() -> replicas.await(file, Duration.ofHours(1)))
                     .as("nobody is waited for in vain")
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("No other member is there");
+                    .hasMessageContaining("No other member can store it");
             assertThat(replicas.unpin(file)).isTrue();
             assertThat(replicas.pins()).isEmpty();
             assertThat(replicas.of(file)).extracting(Replicas.Replica::state).containsExactly("kept", "unpinned");

@@ -116,12 +116,13 @@ public final class BlockStore {
             }
         } catch (StorageFullException e) {
             throw new IOException(
-                    "There is no room for block %s of %,d bytes: the blocks take %,d bytes of %,d, and none of them can go. Unpin something, or raise the quota. (%s)"
+                    ("No space for block %s of %,d bytes: blocks use %,d of %,d bytes, and none can be removed."
+                                    + " Unpin something, or raise the quota. (%s)")
                             .formatted(
                                     block.cid(), block.data().length, blocks.bytes(), blocks.quota(), e.getMessage()),
                     e);
         } catch (StorageException | IllegalArgumentException e) {
-            throw new IOException("Block %s was not kept: %s".formatted(block.cid(), e.getMessage()), e);
+            throw new IOException("Block %s was not stored: %s".formatted(block.cid(), e.getMessage()), e);
         }
     }
 

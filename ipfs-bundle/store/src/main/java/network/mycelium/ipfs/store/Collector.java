@@ -53,7 +53,7 @@ final class Collector {
             });
             return remove(batch, collected.all);
         } catch (StorageException e) {
-            throw new IOException("The garbage was not collected: " + e.getMessage(), e);
+            throw new IOException("Garbage collection failed: " + e.getMessage(), e);
         } finally {
             lock.unlock();
         }
@@ -100,12 +100,12 @@ final class Collector {
         try {
             Collected removed = remove(List.of(multihash), new Collected(0, 0));
             if (removed.blocks() == 0 && blocks.has(multihash)) {
-                throw new IOException("%s is kept: %s. It was not removed."
+                throw new IOException("%s is in use: %s. It was not removed."
                         .formatted(
                                 cid,
                                 references.has(multihash)
                                         ? "it is pinned, or below a pin"
-                                        : "an operation that goes on needs it"));
+                                        : "a running operation needs it"));
             }
             return removed.blocks() > 0;
         } catch (StorageException e) {

@@ -33,7 +33,7 @@ public final class Hold implements BlockSink, AutoCloseable {
         long fingerprint = Fingerprints.of(cid.hash().bytes());
         synchronized (this) {
             if (closed) {
-                throw new IllegalStateException("%s cannot be held: the operation is over".formatted(cid));
+                throw new IllegalStateException("%s cannot be protected: the operation has ended".formatted(cid));
             }
             if (!everything && blocks.add(fingerprint) && !holds.remember()) {
                 holds.forget(blocks.size() - 1);

@@ -91,7 +91,7 @@ final class Nodes {
 
     private static IOException malformed(Cid cid, IllegalArgumentException cause) {
         return new IOException(
-                "The links of block %s cannot be read, so what is below it cannot be kept: %s"
+                "The links of block %s cannot be read, so its descendants cannot be pinned: %s"
                         .formatted(cid, cause.getMessage()),
                 cause);
     }

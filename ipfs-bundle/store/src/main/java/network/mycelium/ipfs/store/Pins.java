@@ -55,7 +55,7 @@ public final class Pins {
     public void add(Cid root, String name, boolean recursive, BlockSource source) throws IOException {
         if (name.length() > MAX_NAME) {
             throw new IllegalArgumentException(
-                    "The name of a pin has %,d characters; at most %d are kept".formatted(name.length(), MAX_NAME));
+                    "A pin name of %,d characters exceeds the limit of %d".formatted(name.length(), MAX_NAME));
         }
         var pin = new Pin(root, name, recursive);
         List<Cid> targets = targets(pin);
@@ -111,7 +111,7 @@ public final class Pins {
         try {
             forget(free.orElse(List.of()));
         } catch (IOException | StorageException e) {
-            LOG.log(Level.WARNING, "what is not pinned any more is found by the next collection: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "the next garbage collection will find the unpinned blocks: {0}", e.getMessage());
         }
         return free.isPresent();
     }

@@ -56,7 +56,7 @@ final class References {
             try {
                 blocks.note(notes);
             } catch (StorageException e) {
-                throw new IOException("What is pinned was not changed: " + e.getMessage(), e);
+                throw new IOException("The pins were not changed: " + e.getMessage(), e);
             }
         }
     }

@@ -78,7 +78,7 @@ final class Scrub {
             store.sync();
             return soFar();
         } catch (StorageException e) {
-            throw new IOException("The blocks were not all looked at: " + e.getMessage(), e);
+            throw new IOException("The scrub did not verify all blocks: " + e.getMessage(), e);
         }
     }
 
@@ -97,7 +97,7 @@ final class Scrub {
     private void repair(List<Cid> missing) {
         damaged += missing.size();
         BlockSource source = replicas.orElse(cid -> {
-            throw new IOException("no replicas were asked");
+            throw new IOException("no replicas were queried");
         });
         source.expect(List.copyOf(missing));
         var room = new Semaphore(AT_ONCE);
@@ -124,7 +124,7 @@ final class Scrub {
         try {
             hold.put(source.get(cid));
             if (!store.has(cid)) {
-                problem = Optional.of("another block came in its place");
+                problem = Optional.of("the replica returned a different block");
             }
         } catch (IOException | RuntimeException e) {
             problem = Optional.of(String.valueOf(e.getMessage()));

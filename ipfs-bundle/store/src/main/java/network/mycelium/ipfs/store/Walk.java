@@ -114,7 +114,7 @@ final class Walk {
         }
         if (!isDone(link)) {
             if (path.size() == MAX_DEPTH) {
-                throw new IOException("%s is more than %,d blocks below the root; so deep nothing is pinned"
+                throw new IOException("%s is more than %,d blocks below the root, which is too deep to pin"
                         .formatted(link, MAX_DEPTH));
             }
             path.push(new Opened(link));

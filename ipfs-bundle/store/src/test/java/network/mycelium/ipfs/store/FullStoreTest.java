@@ -41,7 +41,7 @@ class FullStoreTest {
                     }
                 })
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("There is no room")
+                .hasMessageContaining("No space for block")
                 .hasMessageContaining("raise the quota");
         assertThat(put).allMatch(block -> store.has(block.cid()));
         return put;
@@ -83,7 +83,7 @@ class FullStoreTest {
             try (Hold hold = store.hold()) {
                 List<Block> put = fill(store, hold);
                 assertThatThrownBy(() -> store.pins().add(block(-2).cid(), "", true, Dags.source(List.of(block(-2)))))
-                        .hasMessageContaining("There is no room");
+                        .hasMessageContaining("No space for block");
                 disk.room(Long.MAX_VALUE / 4);
                 hold.put(block(-3));
                 assertThat(put).allMatch(block -> store.get(block.cid()).isPresent());

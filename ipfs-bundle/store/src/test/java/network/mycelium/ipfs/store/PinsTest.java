@@ -196,7 +196,7 @@ class PinsTest {
         try (Hold hold = store.hold()) {
             hold.put(block);
             assertThat(store.collect().blocks()).isZero();
-            assertThatThrownBy(() -> store.remove(block.cid())).hasMessageContaining("an operation that goes on");
+            assertThatThrownBy(() -> store.remove(block.cid())).hasMessageContaining("a running operation");
         }
         assertThat(store.remove(block.cid())).isTrue();
         assertThat(store.remove(block.cid())).isFalse();

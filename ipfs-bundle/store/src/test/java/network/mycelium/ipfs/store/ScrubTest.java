@@ -124,7 +124,7 @@ class ScrubTest {
             assertThat(scrubbed.damaged()).isEqualTo(1);
             assertThat(scrubbed.lost())
                     .singleElement()
-                    .satisfies(lost -> assertThat(lost.why()).contains("was not kept"));
+                    .satisfies(lost -> assertThat(lost.why()).contains("was not stored"));
             assertThat(store.has(block.cid())).isFalse();
         }
     }

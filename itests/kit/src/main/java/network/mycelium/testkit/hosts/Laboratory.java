@@ -37,7 +37,7 @@ public final class Laboratory implements AutoCloseable {
         try (Namespaces probe = Namespaces.begin("ip link add switch type bridge")) {
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("hosts in namespaces take root, iproute2 and util-linux: " + e.getMessage());
+            return Optional.of("hosts in namespaces require root, iproute2 and util-linux: " + e.getMessage());
         }
     }
 

@@ -35,8 +35,8 @@ public final class ComponentCost {
         Path homes = Files.createTempDirectory(folder, "bench-cost");
         var time = new Metric("loaded on %d nodes after".formatted(size), "s");
         var memory = new Metric("memory that it adds to a node", "MB");
-        var processorsBefore = new Metric("processors of an idle node without it", "%");
-        var processors = new Metric("processors of an idle node with it", "%");
+        var processorsBefore = new Metric("CPU usage of an idle node without it", "%");
+        var processors = new Metric("CPU usage of an idle node with it", "%");
         try (var network = new TestNetwork(homes)) {
             List<NodeProcess> all = network.network(size);
             pass(SETTLED);

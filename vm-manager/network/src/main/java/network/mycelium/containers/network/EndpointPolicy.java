@@ -69,10 +69,12 @@ public record EndpointPolicy(
                 || retryDelay.isNegative()
                 || retryDelay.compareTo(Duration.ofMinutes(1)) > 0) {
             throw new IllegalArgumentException(
-                    "Up to 100 more tries, up to a minute apart; not %d, each after %s".formatted(retries, retryDelay));
+                    "Invalid retry policy: expected at most 100 retries, at most a minute apart; got %d, %s apart"
+                            .formatted(retries, retryDelay));
         }
         if (healthInterval.compareTo(Duration.ofMillis(100)) < 0) {
-            throw new IllegalArgumentException("Health is looked at every 100 ms at most, not every " + healthInterval);
+            throw new IllegalArgumentException(
+                    "The health check interval must be at least 100 ms, not " + healthInterval);
         }
     }
 

@@ -28,7 +28,7 @@ public record Replica(
     public Replica {
         operations = Set.copyOf(operations);
         if (weight < 1) {
-            throw new IllegalArgumentException("A replica has a weight of 1 at least, not " + weight);
+            throw new IllegalArgumentException("The weight of a replica must be at least 1, not " + weight);
         }
     }
 

@@ -171,7 +171,7 @@ final class Lifecycle {
     /// @return whether it ended otherwise than by itself with 0
     private boolean ended(Supervised last) {
         Place.End end;
-        String unseen = "nobody saw how it ended";
+        String unseen = "its exit was not observed";
         try {
             end = last == null ? place.end() : last.await();
         } catch (RuntimeFault e) {

@@ -53,10 +53,10 @@ public final class Runtime implements AutoCloseable {
                     machine.home().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             lock = lockFile.tryLock();
         } catch (OverlappingFileLockException | IOException e) {
-            throw new RuntimeFault("Containers cannot be kept in " + home + ": " + e, e);
+            throw new RuntimeFault("Cannot store containers in " + home + ": " + e, e);
         }
         if (lock == null) {
-            throw new RuntimeFault("Another process has the containers in " + home);
+            throw new RuntimeFault("Another process manages the containers in " + home);
         }
         watchdog = new Watchdog(machine);
         found = List.copyOf(adopt());
@@ -119,7 +119,7 @@ public final class Runtime implements AutoCloseable {
         if (closed) {
             throw new RuntimeFault(spec.id() + " is not started: containers are being shut down");
         } else if (containers.containsKey(spec.id())) {
-            throw new RuntimeFault("There is a container " + spec.id() + " already");
+            throw new RuntimeFault("The container " + spec.id() + " already exists");
         }
         List<String> taken = containers.values().stream()
                 .flatMap(other -> other.spec().limits().devices().stream())
@@ -173,7 +173,7 @@ public final class Runtime implements AutoCloseable {
             }
             return all;
         } catch (IOException e) {
-            throw new RuntimeFault("Containers that ran before cannot be taken over: " + e.getMessage(), e);
+            throw new RuntimeFault("Cannot adopt the containers of an earlier run: " + e.getMessage(), e);
         }
     }
 
@@ -186,7 +186,7 @@ public final class Runtime implements AutoCloseable {
             containers.put(id, container);
             return Optional.of(container);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "The container " + id + " is ended: " + e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "Stopping the container " + id + ": " + e.getMessage());
             Supervised.remove(machine, place, id);
             return Optional.empty();
         }
@@ -253,7 +253,7 @@ public final class Runtime implements AutoCloseable {
             lock.release();
             lockFile.close();
         } catch (IOException e) {
-            throw new RuntimeFault("The lock cannot be given back: " + e.getMessage(), e);
+            throw new RuntimeFault("Cannot release the lock: " + e.getMessage(), e);
         }
     }
 }

@@ -50,7 +50,7 @@ record Sessions(Machine machine, Place place, ContainerSpec spec) {
                     .command("exec", "--process", process.toString(), "--pid-file", pid.toString(), spec.id());
             return RuncExec.start(command, what.terminal(), silent, List.of(process, pid));
         } catch (IOException e) {
-            throw new RuntimeFault("Nothing can be run in " + spec.id() + ": " + e.getMessage(), e);
+            throw new RuntimeFault("Cannot run a command in " + spec.id() + ": " + e.getMessage(), e);
         }
     }
 

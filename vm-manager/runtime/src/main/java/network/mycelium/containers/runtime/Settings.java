@@ -17,7 +17,7 @@ public record Settings(String runc, Path state, long logBytes, int logFiles, int
 
     public Settings {
         if (logBytes < 1 || logFiles < 1 || oldLogs < 0) {
-            throw new IllegalArgumentException("A container has one log file at least, which is not empty");
+            throw new IllegalArgumentException("A container requires at least one log file, with a size above 0");
         }
     }
 }

@@ -27,7 +27,7 @@ class RuntimeTest {
                     .build());
             container.await();
             assertEquals(3, container.exitCode());
-            assertEquals("it ended with 3", container.fault());
+            assertEquals("it exited with code 3", container.fault());
             assertEquals("hello world\noops\n", Lab.text(container));
             container.remove();
             assertEquals(List.of(), runtime.containers());
@@ -47,7 +47,7 @@ class RuntimeTest {
 
             ContainerSpec nobody = lab.spec("two", "id").user("nobody").build();
             why = assertThrows(RuntimeFault.class, () -> runtime.start(nobody)).getMessage();
-            assertEquals("The image knows no user or group \"nobody\"; give numbers as 1000:1000", why);
+            assertEquals("The image has no user or group \"nobody\"; use numeric IDs such as 1000:1000", why);
             assertEquals(List.of(), runtime.containers());
         }
     }
@@ -73,7 +73,7 @@ class RuntimeTest {
             ContainerSpec after = lab.spec("after", "sleep 100").build();
             String why =
                     assertThrows(RuntimeFault.class, () -> runtime.start(after)).getMessage();
-            assertTrue(why.contains("there is no program no-runc"), why);
+            assertTrue(why.contains("the program no-runc is not on this host"), why);
             before.signal("KILL");
             before.await();
             assertEquals(137, before.exitCode());
@@ -88,9 +88,9 @@ class RuntimeTest {
             runtime.start(spec);
             String why =
                     assertThrows(RuntimeFault.class, () -> runtime.start(spec)).getMessage();
-            assertEquals("There is a container one already", why);
+            assertEquals("The container one already exists", why);
             why = assertThrows(RuntimeFault.class, lab::runtime).getMessage();
-            assertTrue(why.startsWith("Containers cannot be kept in " + folder), why);
+            assertTrue(why.startsWith("Cannot store containers in " + folder), why);
         }
     }
 
@@ -207,7 +207,7 @@ class RuntimeTest {
         var lab = new Lab(folder);
         var settings = new Settings("runc-that-is-not-there", folder.resolve("run"), 1 << 20, 3, 2);
         Probe probe = Runtime.probe(folder.resolve("home"), settings);
-        assertEquals("there is no program runc-that-is-not-there on this machine; install runc", probe.reason());
+        assertEquals("the program runc-that-is-not-there is not on this host; install runc", probe.reason());
         Lab.await("nothing is left of it", () -> lab.remains().isEmpty());
     }
 }

@@ -45,7 +45,7 @@ public final class GivenFiles {
     public Change replace(Map<String, byte[]> files) throws IOException {
         for (String path : files.keySet()) {
             if (!PATH.matcher(path).matches()) {
-                throw new IOException("A container cannot be given a file " + path);
+                throw new IOException("Invalid name for a file in a container: " + path);
             }
         }
         boolean replaced = false;

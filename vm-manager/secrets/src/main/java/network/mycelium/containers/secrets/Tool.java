@@ -47,7 +47,7 @@ public final class Tool {
             String answer = new String(out.readNBytes(MAX_ANSWER), StandardCharsets.UTF_8).strip();
             process.waitFor();
             if (late.get()) {
-                throw new IOException("%s takes longer than %d s".formatted(command.getFirst(), longest.toSeconds()));
+                throw new IOException("%s timed out after %d s".formatted(command.getFirst(), longest.toSeconds()));
             }
             if (process.exitValue() != 0) {
                 throw new IOException("%s: %s".formatted(String.join(" ", command), answer));

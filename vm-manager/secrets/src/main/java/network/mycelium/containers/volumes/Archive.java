@@ -83,7 +83,7 @@ public final class Archive {
         try {
             int exit = process.waitFor();
             if (exit != 0) {
-                throw new IOException("tar fails on %s with exit code %d".formatted(folder, exit));
+                throw new IOException("tar failed on %s with exit code %d".formatted(folder, exit));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

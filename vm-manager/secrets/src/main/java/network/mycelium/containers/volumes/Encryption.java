@@ -32,8 +32,8 @@ public final class Encryption {
             }
             return "";
         } catch (IOException e) {
-            return "volumes cannot be encrypted here (it takes Linux with CONFIG_FS_ENCRYPTION, loop devices and the package xfsprogs): "
-                    + e.getMessage();
+            return "volumes cannot be encrypted here (this requires Linux with CONFIG_FS_ENCRYPTION, loop"
+                    + " devices and the package xfsprogs): " + e.getMessage();
         }
     }
 
@@ -46,7 +46,7 @@ public final class Encryption {
         String answer = Tool.run(List.of("xfs_io", "-c", "add_enckey", mounted.toString()), key);
         Matcher found = IDENTIFIER.matcher(answer);
         if (!found.find()) {
-            throw new IOException("The kernel takes no key for %s: %s".formatted(mounted, answer));
+            throw new IOException("The kernel rejected the key for %s: %s".formatted(mounted, answer));
         }
         String identifier = found.group(1);
         String before = Files.readString(known);

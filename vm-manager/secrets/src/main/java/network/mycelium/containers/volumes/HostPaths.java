@@ -28,7 +28,7 @@ public final class HostPaths {
             boolean readOnly = text.endsWith(READ_ONLY);
             Path path = Path.of(readOnly ? text.substring(0, text.length() - READ_ONLY.length()) : text);
             if (!path.isAbsolute()) {
-                throw new IllegalArgumentException("%s is no absolute path".formatted(text));
+                throw new IllegalArgumentException("%s is not an absolute path".formatted(text));
             }
             all.add(new Permitted(path, readOnly));
         }
@@ -56,7 +56,7 @@ public final class HostPaths {
         }
         throw new IOException(
                 reading
-                        ? "config/container-paths permits to read %s alone: mount it read-only".formatted(source)
+                        ? "config/container-paths permits only reading %s: mount it read-only".formatted(source)
                         : "config/container-paths of this node does not permit %s".formatted(source));
     }
 }

@@ -26,7 +26,7 @@ final class Pieces {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             this.cipher = ChunkCipher.chaCha20(mode, mac.doFinal(salt));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is not available", e);
         }
     }
 
@@ -34,7 +34,7 @@ final class Pieces {
         try {
             return cipher.next(piece, length, last);
         } catch (GeneralSecurityException e) {
-            throw new IOException("a stored volume was encrypted under another key, changed or cut off", e);
+            throw new IOException("a stored volume was encrypted under another key, modified or truncated", e);
         }
     }
 }

@@ -23,12 +23,12 @@ final class Snapshot {
     /// reader hangs, `timeout` ends it.
     private static final String SCRIPT = """
             trap : HUP INT TERM
-            folder=$1 seconds=$2
+            directory=$1 seconds=$2
             shift 2
-            fsfreeze --freeze "$folder" || exit
+            fsfreeze --freeze "$directory" || exit
             timeout "$seconds" "$@"
             code=$?
-            fsfreeze --unfreeze "$folder"
+            fsfreeze --unfreeze "$directory"
             exit $code""";
 
     private Snapshot() {}
@@ -63,7 +63,7 @@ final class Snapshot {
             code = await(process);
         }
         if (code == LATE) {
-            throw new TooLargeException("%s has too much to be copied within %s s".formatted(folder, seconds));
+            throw new TooLargeException("%s is too large to be copied within %s s".formatted(folder, seconds));
         } else if (code != 0) {
             throw new IOException("%s cannot be copied while it is written to: exit code %d".formatted(folder, code));
         }

@@ -76,7 +76,7 @@ public final class VolumeStore {
             if (isNew) {
                 make(image, key.isPresent());
             } else if (key.isPresent() != Files.exists(volume.resolve(KEY))) {
-                throw new IOException("The volume %s is %sencrypted, and cannot be changed: take another name"
+                throw new IOException("The volume %s is %sencrypted, and this cannot be changed: use another name"
                         .formatted(name, key.isPresent() ? "not " : ""));
             }
             Files.createDirectories(mounted);

@@ -16,7 +16,7 @@ class ToolTest {
     void ends_a_program_that_says_nothing() {
         assertThatThrownBy(() -> Tool.run(List.of("sleep", "1000"), new byte[0], Duration.ofSeconds(1)))
                 .isInstanceOf(IOException.class)
-                .hasMessage("sleep takes longer than 1 s");
+                .hasMessage("sleep timed out after 1 s");
     }
 
     @Test

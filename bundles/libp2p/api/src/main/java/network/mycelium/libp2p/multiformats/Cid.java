@@ -9,13 +9,13 @@ import java.nio.ByteBuffer;
 public record Cid(int version, long codec, Multihash hash) {
     public Cid {
         if (version != 0 && version != 1) {
-            throw new IllegalArgumentException("There is no CID of version " + version);
+            throw new IllegalArgumentException("Unsupported CID version " + version);
         }
         if (version == 0
                 && (codec != Multicodec.DAG_PB.code()
                         || hash.code() != Multicodec.SHA2_256.code()
                         || hash.digest().length != 32)) {
-            throw new IllegalArgumentException("A CID of version 0 is the SHA-256 of dag-pb");
+            throw new IllegalArgumentException("A CID of version 0 requires SHA-256 and dag-pb");
         }
     }
 
@@ -44,7 +44,7 @@ public record Cid(int version, long codec, Multihash hash) {
         }
         long version = Varint.read(in);
         if (version != 1) {
-            throw new IllegalArgumentException("There is no CID of version " + version);
+            throw new IllegalArgumentException("Unsupported CID version " + version);
         }
         Cid cid = new Cid(1, Varint.read(in), Multihash.read(in));
         if (in.hasRemaining()) {

@@ -96,7 +96,7 @@ public enum Multibase {
                 return new Decoded(base, base.decodeBare(text.substring(base.prefix.length())));
             }
         }
-        throw new IllegalArgumentException("No multibase begins like " + cut(text));
+        throw new IllegalArgumentException("Unknown multibase prefix in " + cut(text));
     }
 
     /// Text without the prefix.
@@ -114,7 +114,7 @@ public enum Multibase {
         Integer value = values.get(symbol);
         if (value == null) {
             throw new IllegalArgumentException(
-                    "%s is not %s: it holds %s".formatted(cut(text), name(), Character.toString(symbol)));
+                    "%s is not %s: it contains %s".formatted(cut(text), name(), Character.toString(symbol)));
         }
         return value;
     }
@@ -147,7 +147,7 @@ public enum Multibase {
         String text = given;
         if (kind == Kind.PADDED) {
             if (given.length() % (bits == 5 ? 8 : 4) != 0) {
-                throw new IllegalArgumentException(cut(given) + " is not padded as " + name() + " is");
+                throw new IllegalArgumentException(cut(given) + " is not padded as " + name() + " requires");
             }
             text = given.replaceAll("=+$", "");
         }
@@ -163,7 +163,7 @@ public enum Multibase {
             }
         }
         if (count >= bits || (held & (1 << count) - 1) != 0) {
-            throw new IllegalArgumentException(cut(given) + " has bits left over, so it is no " + name());
+            throw new IllegalArgumentException(cut(given) + " has bits left over, so it is not " + name());
         }
         return out.toByteArray();
     }

@@ -43,7 +43,7 @@ public record Multihash(long code, byte[] digest) {
             case SHA3_256 -> "SHA3-256";
             case SHA3_384 -> "SHA3-384";
             case SHA3_512 -> "SHA3-512";
-            default -> throw new IllegalArgumentException(algorithm.label() + " is no hash");
+            default -> throw new IllegalArgumentException(algorithm.label() + " is not a hash function");
         };
         try {
             return MessageDigest.getInstance(name).digest(data);
@@ -67,7 +67,7 @@ public record Multihash(long code, byte[] digest) {
         long code = Varint.read(in);
         long length = Varint.read(in);
         if (length > MAX_DIGEST || length > in.remaining()) {
-            throw new IllegalArgumentException("A multihash says that it has %d bytes; there are %d, and at most %d"
+            throw new IllegalArgumentException("A multihash declares %d bytes; %d are present, and the limit is %d"
                     .formatted(length, in.remaining(), MAX_DIGEST));
         }
         byte[] digest = new byte[(int) length];

@@ -45,7 +45,7 @@ public final class Varint {
                 }
             }
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("A varint ends too early", e);
+            throw new IllegalArgumentException("A varint is truncated", e);
         }
         throw new IllegalArgumentException("A varint is longer than " + MAX_BYTES + " bytes");
     }

@@ -90,7 +90,7 @@ public final class Mdns {
         if (sockets.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "there is no network interface to find peers on, of {0}",
+                    "no network interface is usable for mDNS among {0}",
                     interfaces.isEmpty() ? "all that can multicast" : interfaces);
         }
         for (MdnsSocket socket : sockets) {
@@ -142,9 +142,9 @@ public final class Mdns {
                     case MdnsPacket.Other _ -> {}
                 }
             } catch (IOException e) {
-                LOG.log(Level.TRACE, "not a packet of mDNS", e);
+                LOG.log(Level.TRACE, "not an mDNS packet", e);
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "a packet of mDNS could not be handled", e);
+                LOG.log(Level.WARNING, "cannot handle an mDNS packet", e);
             }
         }
     }

@@ -94,7 +94,7 @@ sealed interface MdnsPacket {
             }
             return message.toWire();
         } catch (TextParseException e) {
-            throw new IllegalArgumentException(label + " is no label of a domain name", e);
+            throw new IllegalArgumentException(label + " is not a valid DNS label", e);
         }
     }
 
@@ -123,7 +123,7 @@ sealed interface MdnsPacket {
         try {
             message = new Message(packet);
         } catch (RuntimeException e) {
-            throw new IOException("No DNS message", e);
+            throw new IOException("Not a DNS message", e);
         }
         if (message.getHeader().getFlag(Flags.QR)) {
             return new Answer(addresses(message));

@@ -37,7 +37,7 @@ public final class NativeSignatures {
         try {
             provider.assertHealthy();
         } catch (RuntimeException e) {
-            throw new IllegalStateException("AWS-LC cannot be used on this machine: " + e.getMessage(), e);
+            throw new IllegalStateException("AWS-LC cannot be used on this host: " + e.getMessage(), e);
         }
         return provider;
     }

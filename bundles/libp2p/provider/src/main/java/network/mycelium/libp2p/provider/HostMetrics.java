@@ -75,17 +75,18 @@ public final class HostMetrics implements MetricSource, ConnectionListener {
         Map<String, Map<String, Usage>> limits = host.limits();
         return List.of(
                 one("mycelium_libp2p_connections", Type.GAUGE, "Connections to peers.", open.size()),
-                one(
-                        "mycelium_libp2p_received_bytes_total",
-                        Type.COUNTER,
-                        "Bytes that came from peers.",
-                        in.total(open)),
-                one("mycelium_libp2p_sent_bytes_total", Type.COUNTER, "Bytes that went to peers.", out.total(open)),
-                limit("mycelium_libp2p_limit_used", Type.GAUGE, "What is in use of a limit.", limits, Usage::used),
+                one("mycelium_libp2p_received_bytes_total", Type.COUNTER, "Bytes received from peers.", in.total(open)),
+                one("mycelium_libp2p_sent_bytes_total", Type.COUNTER, "Bytes sent to peers.", out.total(open)),
+                limit(
+                        "mycelium_libp2p_limit_used",
+                        Type.GAUGE,
+                        "Current usage of a resource limit.",
+                        limits,
+                        Usage::used),
                 limit(
                         "mycelium_libp2p_limit_refused_total",
                         Type.COUNTER,
-                        "What a limit has refused.",
+                        "Requests refused by a resource limit.",
                         limits,
                         Usage::refused));
     }

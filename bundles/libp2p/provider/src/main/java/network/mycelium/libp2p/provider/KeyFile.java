@@ -27,7 +27,7 @@ final class KeyFile {
             AtomicFiles.writePrivate(file, passphrase.map(p -> p.lock(message)).orElse(message));
         }
         if (Files.size(file) > MAX_BYTES) {
-            throw new IOException("%s is no key: it has more than %d bytes".formatted(file, MAX_BYTES));
+            throw new IOException("%s is not a key: it has more than %d bytes".formatted(file, MAX_BYTES));
         }
         byte[] bytes = Files.readAllBytes(file);
         try {
@@ -39,12 +39,12 @@ final class KeyFile {
                 return key;
             }
             Passphrase known = passphrase.orElseThrow(
-                    () -> new IOException("%s is locked with a passphrase; name a file that has it in $%s"
+                    () -> new IOException("%s is locked with a passphrase; set $%s to a file that contains it"
                             .formatted(file, Passphrase.VARIABLE)));
             return NodeKey.parse(unlock(file, known, bytes));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "%s cannot be used: %s. Put the right file back; without it this node is another one."
+                    "%s cannot be used: %s. Restore the file; without it this node has a different identity."
                             .formatted(file, e.getMessage()),
                     e);
         }

@@ -177,7 +177,8 @@ public final class Libp2pNode {
         } catch (IllegalStateException e) {
             LOG.log(
                     Level.ERROR,
-                    "this node leaves the network, for %s cannot be used: %s. Put the right file back; without it this node is another one."
+                    ("this node leaves the network, because %s cannot be used: %s. Restore the file; without it"
+                                    + " this node has a different identity.")
                             .formatted(file, e.getMessage()));
             leave();
         }
@@ -211,7 +212,7 @@ public final class Libp2pNode {
             offers.later(() -> listening.apply(config));
         }
         if (!same) {
-            LOG.log(Level.WARNING, "the limits of {0} hold from the next start of the node on", PID);
+            LOG.log(Level.WARNING, "the limits of {0} take effect when the node restarts", PID);
         }
     }
 

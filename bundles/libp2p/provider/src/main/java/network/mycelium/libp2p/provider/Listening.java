@@ -49,7 +49,7 @@ final class Listening {
         try {
             address.close();
         } catch (Exception e) {
-            LOG.log(Level.WARNING, "an address could not be taken back", e);
+            LOG.log(Level.WARNING, "cannot unregister an address", e);
         }
     }
 

@@ -20,7 +20,7 @@ final class OfferedProtocols {
         if (protocols.isEmpty()) {
             LOG.log(
                     Level.ERROR,
-                    "a protocol handler offers nothing; register it with the property {0}",
+                    "a protocol handler names no protocol; register it with the property {0}",
                     ProtocolHandler.PROTOCOL);
         }
         List<AutoCloseable> all = new ArrayList<>();

@@ -24,13 +24,13 @@ public final class OfferedSignatures {
             Ed25519Signatures.use(provider);
             LOG.log(Level.INFO, "Ed25519 signatures by {0}", provider);
         } catch (GeneralSecurityException | IllegalStateException e) {
-            LOG.log(Level.WARNING, "Ed25519 signatures not by " + provider + ": " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "Cannot use Ed25519 signatures of " + provider + ": " + e.getMessage(), e);
         }
     }
 
     @Deactivate
     void deactivate() {
         Ed25519Signatures.useDefault();
-        LOG.log(Level.INFO, "Ed25519 signatures by BouncyCastle again");
+        LOG.log(Level.INFO, "Ed25519 signatures use BouncyCastle again");
     }
 }

@@ -32,7 +32,7 @@ final class Offers {
             try {
                 action.run();
             } catch (RuntimeException | Error e) {
-                LOG.log(Level.ERROR, "a service that this node was offered cannot be used", e);
+                LOG.log(Level.ERROR, "a registered libp2p service cannot be used", e);
             }
         });
     }

@@ -85,7 +85,7 @@ final class Passphrase {
                     .put(sealed)
                     .array();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java has AES-GCM and PBKDF2", e);
+            throw new IllegalStateException("AES-GCM or PBKDF2 is not available", e);
         }
     }
 
@@ -95,7 +95,7 @@ final class Passphrase {
         byte[] salt = new byte[SALT];
         byte[] nonce = new byte[NONCE];
         if (in.remaining() <= SALT + NONCE) {
-            throw new IOException("it is cut off");
+            throw new IOException("it is truncated");
         }
         in.get(salt).get(nonce);
         byte[] sealed = new byte[in.remaining()];
@@ -108,7 +108,7 @@ final class Passphrase {
             }
             throw new IOException("the passphrase is wrong, or the file was changed", e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java has AES-GCM and PBKDF2", e);
+            throw new IllegalStateException("AES-GCM or PBKDF2 is not available", e);
         }
     }
 

@@ -127,7 +127,7 @@ final class PeerFile implements AutoCloseable {
         try {
             AtomicFiles.write(file, text);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the known peers cannot be kept: " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "the known peers cannot be saved: " + e.getMessage(), e);
         }
     }
 }

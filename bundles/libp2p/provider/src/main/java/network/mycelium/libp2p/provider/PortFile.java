@@ -29,7 +29,7 @@ final class PortFile {
                 Files.readAllLines(file).forEach(line -> read(line, ports));
             }
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the ports that this node had cannot be read: " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "the previous ports of this node cannot be read: " + e.getMessage(), e);
         }
         return ports;
     }
@@ -39,7 +39,7 @@ final class PortFile {
             String[] words = line.split(" ");
             int port = Integer.parseInt(words[1]);
             if (port < 1 || port > MAX_PORT) {
-                throw new IllegalArgumentException("there is no port " + port);
+                throw new IllegalArgumentException("invalid port " + port);
             }
             ports.put(Multiaddr.parse(words[0]), port);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
@@ -54,7 +54,7 @@ final class PortFile {
         try {
             AtomicFiles.write(file, text);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the ports that this node has cannot be kept: " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "the ports of this node cannot be saved: " + e.getMessage(), e);
         }
     }
 }

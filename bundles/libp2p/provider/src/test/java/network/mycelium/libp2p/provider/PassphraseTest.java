@@ -61,7 +61,7 @@ class PassphraseTest {
             assertThatThrownBy(() -> KeyFile.readOrMake(file, RIGHT)).isInstanceOf(IOException.class);
         }
         Files.write(file, java.util.Arrays.copyOf(locked, 30));
-        assertThatThrownBy(() -> KeyFile.readOrMake(file, RIGHT)).hasMessageContaining("cut off");
+        assertThatThrownBy(() -> KeyFile.readOrMake(file, RIGHT)).hasMessageContaining("truncated");
     }
 
     @Test

@@ -71,7 +71,7 @@ public final class Backup implements AutoCloseable {
         if (part.epoch() == 0) {
             apply(epoch);
         } else if (bytes > room) {
-            fail("an epoch has more than the %d bytes that are kept for it".formatted(room));
+            fail("a checkpoint exceeds the buffer of %d bytes".formatted(room));
         }
         commit();
         return !closed;
@@ -97,7 +97,7 @@ public final class Backup implements AutoCloseable {
                 return;
             }
             if (!next.isRight()) {
-                fail("epoch %d has other parts than its digest".formatted(staged.firstKey()));
+                fail("checkpoint %d does not match its digest".formatted(staged.firstKey()));
             } else if (apply(next)) {
                 last = new Commit(
                         staged.pollFirstEntry().getKey(), next.digest().proof());

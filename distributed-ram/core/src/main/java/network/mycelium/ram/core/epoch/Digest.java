@@ -22,7 +22,7 @@ record Digest(byte[] told, byte[] proof) {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.array());
             return new Digest(Arrays.copyOf(digest, HALF), Arrays.copyOfRange(digest, HALF, digest.length));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -70,7 +70,7 @@ public final class Primary {
     /// @throws IllegalStateException if too many wait
     public void end(long now) {
         if (isFull()) {
-            throw new IllegalStateException("%d epochs wait for their acknowledgement".formatted(AHEAD));
+            throw new IllegalStateException("%d checkpoints are not acknowledged".formatted(AHEAD));
         }
         Digest digest = Digest.of(epoch, Arrays.copyOf(sums, parts));
         End end = new End(epoch, parts, digest.told());
@@ -92,9 +92,9 @@ public final class Primary {
                 .filter(each -> each.end().epoch() == commit.epoch())
                 .findFirst();
         if (named.isEmpty()) {
-            effects.distrust("it acknowledges epoch %d, which has not ended".formatted(commit.epoch()));
+            effects.distrust("the standby acknowledged checkpoint %d, which is not complete".formatted(commit.epoch()));
         } else if (!MessageDigest.isEqual(named.get().proof(), commit.proof())) {
-            effects.distrust("it acknowledges epoch %d, and does not have it".formatted(commit.epoch()));
+            effects.distrust("the standby acknowledged checkpoint %d, but does not have it".formatted(commit.epoch()));
         } else {
             told = now;
             while (committed() < commit.epoch()) {

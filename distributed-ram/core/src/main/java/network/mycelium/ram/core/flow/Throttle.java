@@ -15,7 +15,7 @@ public record Throttle(double threshold, double maximum, DoubleUnaryOperator cur
     public Throttle {
         if (!(threshold >= 0 && threshold < 1 && maximum >= 0 && maximum <= 1)) {
             throw new IllegalArgumentException(
-                    "A guest is slowed from a level of 0 to 1, and by 0 to 1 at most; not from %s and by %s"
+                    "A throttle's threshold and maximum must be between 0 and 1, not %s and %s"
                             .formatted(threshold, maximum));
         }
     }
@@ -32,7 +32,7 @@ public record Throttle(double threshold, double maximum, DoubleUnaryOperator cur
     public static Throttle custom(double threshold, double maximum, double... points) {
         if (points.length == 0 || points.length % 2 != 0) {
             throw new IllegalArgumentException(
-                    "A curve has points of two numbers each, not %d numbers in all".formatted(points.length));
+                    "A throttle curve requires pairs of numbers, not %d numbers".formatted(points.length));
         }
         double[] curve = points.clone();
         return new Throttle(threshold, maximum, level -> between(level, curve));
@@ -57,7 +57,8 @@ public record Throttle(double threshold, double maximum, DoubleUnaryOperator cur
             }
         }
         throw new IllegalArgumentException(
-                "\"%s\" is no throttle; write linear 0.7 0.9, exponential 0.7 0.9 2, or custom 0.7 0.9 0.5 0.1 1 1"
+                ("Invalid throttle \"%s\": expected linear 0.7 0.9, exponential 0.7 0.9 2, or custom 0.7 0.9"
+                                + " 0.5 0.1 1 1")
                         .formatted(text));
     }
 

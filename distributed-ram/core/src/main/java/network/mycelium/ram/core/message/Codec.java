@@ -193,7 +193,7 @@ public final class Codec {
             value = read == null ? value : read;
         }
         if (value == null) {
-            throw new IllegalArgumentException("a message is of no known kind");
+            throw new IllegalArgumentException("unknown message type");
         }
         return value;
     }

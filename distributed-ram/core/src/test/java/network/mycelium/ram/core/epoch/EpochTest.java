@@ -109,8 +109,8 @@ class EpochTest {
         primary.receive(new Commit(0, ends.getFirst().digest()), 0);
         assertThat(distrusted)
                 .containsExactly(
-                        "it acknowledges epoch 5, which has not ended",
-                        "it acknowledges epoch 0, and does not have it");
+                        "the standby acknowledged checkpoint 5, which is not complete",
+                        "the standby acknowledged checkpoint 0, but does not have it");
         assertThat(committed).isEmpty();
     }
 
@@ -134,7 +134,7 @@ class EpochTest {
         primary.add(new Bytes(lent, new long[8]));
         primary.add(new Bytes(lent, new long[8]));
         carried.forEach(part -> backup.receive(arrived(part)));
-        assertThat(failures).containsExactly("an epoch has more than the 100 bytes that are kept for it");
+        assertThat(failures).containsExactly("a checkpoint exceeds the buffer of 100 bytes");
     }
 
     @Test
@@ -142,6 +142,6 @@ class EpochTest {
         epoch(1);
         backup.receive(arrived(carried.getFirst()));
         backup.receive(new End(0, 1, new byte[16]));
-        assertThat(failures).containsExactly("epoch 0 has other parts than its digest");
+        assertThat(failures).containsExactly("checkpoint 0 does not match its digest");
     }
 }

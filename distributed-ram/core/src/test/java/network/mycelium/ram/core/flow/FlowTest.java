@@ -33,10 +33,10 @@ class FlowTest {
         assertThat(Throttle.parse("custom 0.5 1 0.5 0.1 1 1").at(0.875)).isEqualTo(0.55, within(1e-9));
         for (String wrong :
                 List.of("", "linear", "linear 0.7 NaN", "linear 0.7 0.9 2", "steep 0.7 0.9", "custom 0 1")) {
-            assertThatThrownBy(() -> Throttle.parse(wrong)).hasMessageContaining("is no throttle; write linear");
+            assertThatThrownBy(() -> Throttle.parse(wrong)).hasMessageContaining(": expected linear");
         }
         assertThatThrownBy(() -> Throttle.parse("linear 1 0.9")).hasMessageContaining("not from 1.0");
-        assertThatThrownBy(() -> Throttle.parse("custom 0 1 0.5")).hasMessageContaining("two numbers each");
+        assertThatThrownBy(() -> Throttle.parse("custom 0 1 0.5")).hasMessageContaining("pairs of numbers");
     }
 
     @Test

@@ -29,15 +29,15 @@ public final class RamReport implements StatusLine, HealthCheck, MetricSource {
         this.ram = ram;
         metrics.gauge(
                 "mycelium_ram_guests",
-                "Guests with a copy elsewhere.",
+                "VMs of this node that have a standby.",
                 () -> ram.replicas().size());
         metrics.gauge(
                 "mycelium_ram_copies",
-                "Copies of other nodes' guests.",
+                "Standbys of other nodes' VMs.",
                 () -> ram.copies().size());
         metrics.gauge(
                 "mycelium_ram_lag_seconds",
-                "The longest time that a copy is behind.",
+                "The highest replication lag of a standby.",
                 () -> ram.replicas().stream()
                         .mapToDouble(replica -> replica.status().lag().toNanos() / 1e9)
                         .max()
@@ -88,12 +88,11 @@ public final class RamReport implements StatusLine, HealthCheck, MetricSource {
             String state = replica.status().state();
             if (!state.equals(PROTECTED)) {
                 problems.add(new Problem(
-                        "%s has no copy that is up to date: %s".formatted(replica.guest(), state), "see `ram status`"));
+                        "%s has no up-to-date standby: %s".formatted(replica.guest(), state), "see `ram status`"));
             }
         }
         if (!replicas.isEmpty() && !ram.fencingProblem().isEmpty()) {
-            problems.add(
-                    new Problem("no guest could go on alone: " + ram.fencingProblem(), "see `component info spores`"));
+            problems.add(new Problem("no VM could fail over: " + ram.fencingProblem(), "see `component info spores`"));
         }
         return new Finding(value().toString(), problems);
     }

@@ -43,7 +43,7 @@ public final class Copy implements AutoCloseable {
         try {
             apply(PieceCodec.content(message, length));
         } catch (IllegalArgumentException | MalformedInputException e) {
-            throw new IOException("the primary sends what is no change: " + e.getMessage(), e);
+            throw new IOException("the primary sent an invalid change: " + e.getMessage(), e);
         }
     }
 
@@ -55,7 +55,7 @@ public final class Copy implements AutoCloseable {
                     packed.array(), packed.arrayOffset(), packed.remaining(), plain, 0, plain.length);
             long all = content.runs().stream().mapToLong(Run::length).sum();
             if (size != content.size() || all != size) {
-                throw new IOException("a part has %d bytes for places of %d".formatted(size, all));
+                throw new IOException("a part has %d bytes for ranges of %d".formatted(size, all));
             }
         }
         int at = 0;
@@ -83,7 +83,7 @@ public final class Copy implements AutoCloseable {
     /// What is zero already is not touched: so it takes no memory.
     private void remember(Run run, ByteBuffer data, boolean isZero) throws IOException {
         if (run.offset() < 0 || run.offset() > memory.size() - run.length()) {
-            throw new IOException("the guest has no memory at " + run.offset());
+            throw new IOException("the VM has no memory at " + run.offset());
         }
         if (isZero) {
             there.clear().limit(data.remaining());
@@ -102,7 +102,7 @@ public final class Copy implements AutoCloseable {
             devices.reset();
         }
         if (offset != devices.size() || devices.size() > MAX_DEVICES) {
-            throw new IOException("the state of the devices has a hole, or no end");
+            throw new IOException("the device state has a gap, or is incomplete");
         }
         devices.write(data.array(), data.arrayOffset() + data.position(), data.remaining());
     }

@@ -29,7 +29,7 @@ public interface DirtyPages extends AutoCloseable {
             return new ScannedPages(memory);
         } catch (IOException e) {
             System.getLogger(DirtyPages.class.getName())
-                    .log(Level.INFO, "pages of guests are compared, which takes longer: {0}", e.getMessage());
+                    .log(Level.INFO, "dirty pages are found by comparison, which is slower: {0}", e.getMessage());
             return new ComparedPages(mapped);
         }
     }

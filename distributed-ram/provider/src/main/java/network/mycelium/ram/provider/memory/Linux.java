@@ -52,7 +52,7 @@ public final class Linux {
         try {
             return call.make();
         } catch (Throwable e) {
-            throw new IllegalStateException("The system cannot be called", e);
+            throw new IllegalStateException("A system call cannot be invoked", e);
         }
     }
 
@@ -78,7 +78,7 @@ public final class Linux {
             int result = call(() -> (int) IOCTL.invokeExact(state, file, request, argument));
             if (result < 0) {
                 throw new IOException(
-                        "the kernel refuses request %x (error %d)".formatted(request, (int) ERROR.get(state, 0L)));
+                        "the kernel rejected ioctl %x (error %d)".formatted(request, (int) ERROR.get(state, 0L)));
             }
             return result;
         }
@@ -97,7 +97,7 @@ public final class Linux {
     public static MemorySegment allocate(long bytes) {
         MemorySegment memory = call(() -> (MemorySegment) ALLOCATE.invokeExact(Math.max(1, bytes)));
         if (memory.address() == 0) {
-            throw new OutOfMemoryError("The system has no %d bytes".formatted(bytes));
+            throw new OutOfMemoryError("Cannot allocate %d bytes".formatted(bytes));
         }
         return memory.reinterpret(bytes);
     }

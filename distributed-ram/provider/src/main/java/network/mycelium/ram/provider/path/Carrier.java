@@ -198,7 +198,7 @@ public final class Carrier implements AutoCloseable {
                     line.write(frame);
                 }
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "a stream by {0} broke: {1}", lane.by, e.getMessage());
+                LOG.log(Level.DEBUG, "a stream via {0} failed: {1}", lane.by, e.getMessage());
             }
             synchronized (lock) {
                 outbox.lost(lane.number);
@@ -268,7 +268,7 @@ public final class Carrier implements AutoCloseable {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "no more replies by {0}: {1}", lane.by, e.getMessage());
+            LOG.log(Level.DEBUG, "no more replies via {0}: {1}", lane.by, e.getMessage());
         }
         line.reset();
     }

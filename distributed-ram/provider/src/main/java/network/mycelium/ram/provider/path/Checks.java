@@ -72,7 +72,7 @@ final class Checks implements AutoCloseable {
                         TimeUnit.NANOSECONDS.sleep(EACH.toNanos());
                     }
                 } catch (IOException e) {
-                    LOG.log(Level.DEBUG, "the path by {0} fails: {1}", by, e.getMessage());
+                    LOG.log(Level.DEBUG, "the path via {0} failed: {1}", by, e.getMessage());
                     synchronized (lock) {
                         paths.failed(by);
                     }
@@ -97,7 +97,7 @@ final class Checks implements AutoCloseable {
         var message = new byte[Carrier.MAX_REPLY];
         int length = line.read(message);
         if (length < 0 || !Codec.reply(Arrays.copyOf(message, length)).equals(new Reply.Checked(number))) {
-            throw new IOException("the backup does not answer");
+            throw new IOException("the standby does not answer");
         }
         long now = Linux.micros();
         synchronized (lock) {

@@ -51,7 +51,7 @@ public final class Relay {
                 out.write(buffer, 0, n);
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "pieces between {0} and {1} end: {2}", in.peer(), out.peer(), e.getMessage());
+            LOG.log(Level.DEBUG, "relaying between {0} and {1} ended: {2}", in.peer(), out.peer(), e.getMessage());
         }
         in.reset();
         out.reset();

@@ -40,7 +40,7 @@ final class Seal {
             this.key = new SecretKeySpec(mac.doFinal(), "AES");
             this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java has HMAC and AES", e);
+            throw new IllegalStateException("HMAC or AES is not available", e);
         }
     }
 
@@ -63,7 +63,7 @@ final class Seal {
             cipher.doFinal(frame, sealed);
             return sealed.flip();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("A message cannot be sealed", e);
+            throw new IllegalStateException("Cannot encrypt a message", e);
         }
     }
 
@@ -76,7 +76,7 @@ final class Seal {
             next(Cipher.DECRYPT_MODE);
             return cipher.doFinal(message, 0, length, message, 0);
         } catch (GeneralSecurityException e) {
-            throw new IOException("what came by another node is not what was sent", e);
+            throw new IOException("a relayed message failed authentication", e);
         }
     }
 }

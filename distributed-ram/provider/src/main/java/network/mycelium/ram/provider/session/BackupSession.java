@@ -165,7 +165,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
                 }
             }
             case Piece.End(var end) -> backup.receive(end);
-            case Piece.Check _ -> throw new IllegalStateException("it is answered before");
+            case Piece.Check _ -> throw new IllegalStateException("it was already answered");
         }
     }
 
@@ -197,7 +197,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
 
     @Override
     public void failed(String why) {
-        LOG.log(Level.WARNING, "the copy of {0} is worth nothing: {1}", begin.guest(), why);
+        LOG.log(Level.WARNING, "the standby of {0} is unusable: {1}", begin.guest(), why);
         replies.add(new Reply.Failure(why));
     }
 
@@ -208,7 +208,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
 
     @Override
     public void takeFence() {
-        LOG.log(Level.INFO, "{0} is not heard, and {1} is to go on here", primary, begin.guest());
+        LOG.log(Level.INFO, "{0} is unreachable; {1} fails over to this node", primary, begin.guest());
         fence.take(pair);
     }
 
@@ -221,17 +221,17 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     public void goOn() {
         try {
             if (!over()) {
-                throw new IOException("its copy is worth nothing");
+                throw new IOException("its standby is unusable");
             }
             if (!pair.keepsFence() && Linux.micros() - together > FRESH) {
-                throw new IOException("it may have started anew elsewhere, for its node was silent too long");
+                throw new IOException("it may have restarted elsewhere, because its node was unreachable for too long");
             }
             node.marks().add(begin.session());
             standby.resume(copy.devices());
             pair.wentOn();
-            LOG.log(Level.INFO, "{0} goes on here, from epoch {1}", begin.guest(), backup.committed());
+            LOG.log(Level.INFO, "{0} resumes on this node from checkpoint {1}", begin.guest(), backup.committed());
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "%s cannot go on here".formatted(begin.guest()), e);
+            LOG.log(Level.ERROR, "%s cannot resume on this node".formatted(begin.guest()), e);
             forget();
             pair.couldNot();
             standby.close();
@@ -242,7 +242,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
         try {
             node.marks().remove(begin.session());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "that {0} did not go on is not on the disk: {1}", begin.guest(), e.getMessage());
+            LOG.log(Level.WARNING, "cannot record on disk that {0} did not resume: {1}", begin.guest(), e.getMessage());
         }
     }
 
@@ -265,7 +265,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
             try {
                 copy.close();
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "the memory of {0} was not closed: {1}", begin.guest(), e.getMessage());
+                LOG.log(Level.DEBUG, "cannot close the memory of {0}: {1}", begin.guest(), e.getMessage());
             }
             return isUsable;
         }

@@ -42,7 +42,7 @@ public final class Bonds {
             return new Bond(
                     Long.parseUnsignedLong(words[0], 16), PeerId.parse(words[1]), words.length > 2 ? words[2] : "");
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new IOException("%s is damaged: end its guest, then delete the file".formatted(file), e);
+            throw new IOException("%s is corrupt: stop its VM, then delete the file".formatted(file), e);
         }
     }
 

@@ -87,7 +87,7 @@ final class Epochs {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "the epochs of " + guest.name() + " end", e);
+            LOG.log(Level.DEBUG, "the checkpoints of " + guest.name() + " have stopped", e);
             session.broken(e.getMessage(), guest.hasFailed());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -102,7 +102,7 @@ final class Epochs {
                 List.of(new Run(0, guest.memory().bytes())),
                 (offset, into) -> {
                     if (file.read(into, offset) < 0 || into.hasRemaining()) {
-                        throw new IOException("the guest's memory ends at " + offset);
+                        throw new IOException("the VM's memory ends at " + offset);
                     }
                 },
                 sending::add);

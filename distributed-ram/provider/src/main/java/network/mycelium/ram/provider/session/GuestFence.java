@@ -30,7 +30,8 @@ final class GuestFence {
             try {
                 Fencing fencing = node.fencing().get();
                 if (fencing == null) {
-                    throw new FencingException(FencingException.Kind.NO_AUTHORITY, "nobody grants fences here");
+                    throw new FencingException(
+                            FencingException.Kind.NO_AUTHORITY, "no spore grants fencing leases to this node");
                 }
                 Fence taken = fencing.acquire(name);
                 locked.accept(() -> {
@@ -38,7 +39,7 @@ final class GuestFence {
                     pair.fenced(taken.left().toNanos() / 1_000, Linux.micros());
                 });
             } catch (FencingException e) {
-                LOG.log(Level.DEBUG, "the fence {0} is asked for again: {1}", name, e.getMessage());
+                LOG.log(Level.DEBUG, "requesting the fencing lease {0} again: {1}", name, e.getMessage());
                 locked.accept(() -> pair.refused(Linux.micros()));
             }
         });

@@ -134,7 +134,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         boolean hasCopy = !isOver && pair != null && pair.isTogether() && sending.committed() > 0;
         // One that may not run was ended by its watchdog, and its copy has no right to go on either.
         if (hasFailed && hasCopy && owner.mayRun()) {
-            LOG.log(Level.WARNING, "{0} has failed here, and its copy is to go on: {1}", guest.name(), why);
+            LOG.log(Level.WARNING, "{0} has failed on this node and fails over to its standby: {1}", guest.name(), why);
             pair.couldNot();
             over();
             owner.failed();
@@ -163,7 +163,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
             // It says that it has no copy any more, as it was told to.
             return;
         }
-        LOG.log(Level.WARNING, "the backup of {0} is left: {1}", guest.name(), why);
+        LOG.log(Level.WARNING, "the standby of {0} is abandoned: {1}", guest.name(), why);
         state = why;
         stop();
     }
@@ -192,7 +192,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         try {
             node.marks().add(begin.session());
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "{0} waits, for the disk takes nothing: {1}", guest.name(), e.getMessage());
+            LOG.log(Level.WARNING, "{0} waits, because the disk cannot be written: {1}", guest.name(), e.getMessage());
             writesAgain = Linux.micros() + AGAIN;
             return;
         }
@@ -226,7 +226,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         } catch (IOException e) {
             LOG.log(
                     Level.WARNING,
-                    "the backup of {0} is asked again after a restart: {1}",
+                    "the standby of {0} will be queried again after a restart: {1}",
                     guest.name(),
                     e.getMessage());
         }
@@ -285,7 +285,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     public synchronized void migrate() {
         if (paused != 0) {
             throw new IllegalStateException(
-                    "%s has no copy to go on in: `ram resume %1$s` makes one.".formatted(guest.name()));
+                    "%s has no standby to migrate to: `ram resume %1$s` creates one.".formatted(guest.name()));
         }
         epochs.stopAfterNext();
     }
@@ -338,7 +338,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
             Thread.currentThread().interrupt();
         }
         if (!isOver) {
-            LOG.log(Level.WARNING, "{0} is held until its backup is heard", guest.name());
+            LOG.log(Level.WARNING, "{0} is paused until its standby responds", guest.name());
             isOver = true;
             sending.close();
             questions.close();

@@ -60,7 +60,7 @@ final class Questions implements AutoCloseable {
                     }
                 }
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "{0} is not asked now: {1}", other, e.getMessage());
+                LOG.log(Level.DEBUG, "cannot send a request to {0}: {1}", other, e.getMessage());
                 pause();
             } catch (InterruptedException e) {
                 return;
@@ -82,7 +82,7 @@ final class Questions implements AutoCloseable {
                 answers.accept(Codec.answer(Delimited.read(stream.input(), MAX)));
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "no more answers from {0}: {1}", other, e.getMessage());
+            LOG.log(Level.DEBUG, "no more responses from {0}: {1}", other, e.getMessage());
             stream.reset();
         }
     }

@@ -78,7 +78,7 @@ public final class DagWalk {
             }
             List<Step> below = below(block, scope, step);
             if (waiting.size() + below.size() > MAX_WAITING) {
-                throw new IOException("%s leads to too many blocks at once".formatted(block.cid()));
+                throw new IOException("%s links to too many blocks".formatted(block.cid()));
             }
             source.expect(below.stream().limit(AHEAD).map(Step::cid).toList());
             below.reversed().forEach(waiting::push);
@@ -130,7 +130,7 @@ public final class DagWalk {
     /// The parts of a file that have something of what is wanted.
     private static List<Step> parts(DagPb node, UnixFs data, Step step) {
         if (data.sizes().size() != node.links().size()) {
-            throw new IllegalArgumentException("it does not tell the size of each part");
+            throw new IllegalArgumentException("it lacks the size of a part");
         }
         List<Step> found = new ArrayList<>();
         long begin = data.data().map(own -> own.length).orElse(0);

@@ -19,7 +19,7 @@ final class SeenBlocks {
     boolean add(Multihash hash, int kind) throws IOException {
         boolean isNew = seen.add(key(hash, kind));
         if (seen.size() > MAX) {
-            throw new IOException("An archive without duplicates has %d blocks at most".formatted(MAX));
+            throw new IOException("An archive without duplicates is limited to %d blocks".formatted(MAX));
         }
         return isNew;
     }

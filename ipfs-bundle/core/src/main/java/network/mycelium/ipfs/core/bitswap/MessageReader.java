@@ -44,7 +44,7 @@ public final class MessageReader {
     public static Message read(InputStream in, int length, boolean takesBlocks) throws IOException {
         if (length > Message.MAX) {
             throw new IllegalArgumentException(
-                    "A message has %d bytes, at most %d are taken".formatted(length, Message.MAX));
+                    "A message of %d bytes exceeds the limit of %d".formatted(length, Message.MAX));
         }
         return new MessageReader(in, length, takesBlocks).message();
     }
@@ -61,7 +61,7 @@ public final class MessageReader {
                 default -> skip(key);
             }
             if (blocks.size() + presences.size() > MAX_ITEMS) {
-                throw new IllegalArgumentException("A message says more than %d things".formatted(MAX_ITEMS));
+                throw new IllegalArgumentException("A message has more than %d entries".formatted(MAX_ITEMS));
             }
         }
         return new Message(wants, full, blocks, presences, pendingBytes);
@@ -122,14 +122,14 @@ public final class MessageReader {
     /// @return whether an enumeration of two values has the second one
     private static boolean oneOf(long value) {
         if ((int) value != 0 && (int) value != 1) {
-            throw new IllegalArgumentException("A message has a type %d that is not known".formatted((int) value));
+            throw new IllegalArgumentException("A message has the unknown type %d".formatted((int) value));
         }
         return (int) value == 1;
     }
 
     private static Cid named(Cid cid) {
         if (cid == null) {
-            throw new IllegalArgumentException("A message speaks of a block without its CID");
+            throw new IllegalArgumentException("A message has an entry without a CID");
         }
         return cid;
     }
@@ -147,7 +147,7 @@ public final class MessageReader {
         }
         checkEnd(end);
         if (prefix.length == 0) {
-            throw new IllegalArgumentException("A block comes without its prefix");
+            throw new IllegalArgumentException("A block has no CID prefix");
         }
         add(prefix, data);
     }
@@ -175,14 +175,14 @@ public final class MessageReader {
 
     private void checkEnd(int end) {
         if (left != end) {
-            throw new IllegalArgumentException("A message within a message is cut off");
+            throw new IllegalArgumentException("A nested message is truncated");
         }
     }
 
     private int key() throws IOException {
         long key = varint();
         if (key >>> 3 == 0 || key >>> 3 > 0x1fffffff) {
-            throw new IllegalArgumentException("A message has a field of number " + (key >>> 3));
+            throw new IllegalArgumentException("A message has the invalid field number " + (key >>> 3));
         }
         return (int) key;
     }
@@ -197,7 +197,7 @@ public final class MessageReader {
         need(key, 2);
         long length = varint();
         if (length < 0 || length > left || length > limit) {
-            throw new IllegalArgumentException("A message has a field of %d bytes; %d are left, and at most %d taken"
+            throw new IllegalArgumentException("A message has a field of %d bytes; %d are left, and the limit is %d"
                     .formatted(length, left, limit));
         }
         return (int) length;
@@ -206,7 +206,7 @@ public final class MessageReader {
     private static void need(int key, int type) {
         if ((key & 7) != type) {
             throw new IllegalArgumentException(
-                    "A message has a field of wire type %d where %d belongs".formatted(key & 7, type));
+                    "A message has a field of wire type %d; expected %d".formatted(key & 7, type));
         }
     }
 
@@ -214,7 +214,7 @@ public final class MessageReader {
         long value = 0;
         for (int shift = 0; shift < 70; shift += 7) {
             if (left == 0) {
-                throw new IllegalArgumentException("A message is cut off");
+                throw new IllegalArgumentException("A message is truncated");
             }
             int b = in.read();
             if (b < 0) {
@@ -226,7 +226,7 @@ public final class MessageReader {
                 return value;
             }
         }
-        throw new IllegalArgumentException("A message has a number of more than ten bytes");
+        throw new IllegalArgumentException("A message has a varint of more than ten bytes");
     }
 
     private byte[] bytes(int length) throws IOException {
@@ -244,13 +244,13 @@ public final class MessageReader {
             case 1 -> pass(8);
             case 2 -> pass(length(key, Message.MAX));
             case 5 -> pass(4);
-            default -> throw new IllegalArgumentException("A message has a field of wire type " + (key & 7));
+            default -> throw new IllegalArgumentException("A message has the unknown wire type " + (key & 7));
         }
     }
 
     private void pass(int bytes) throws IOException {
         if (bytes > left) {
-            throw new IllegalArgumentException("A message is cut off");
+            throw new IllegalArgumentException("A message is truncated");
         }
         in.skipNBytes(bytes);
         left -= bytes;

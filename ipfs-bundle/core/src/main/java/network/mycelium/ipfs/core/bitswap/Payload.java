@@ -43,11 +43,10 @@ public record Payload(byte[] prefix, byte[] data) {
         long function = Varint.read(in);
         long length = Varint.read(in);
         if (version > 1 || length > Multihash.MAX_DIGEST || in.hasRemaining()) {
-            throw new IllegalArgumentException("A block comes with a prefix that no CID has");
+            throw new IllegalArgumentException("A block has an invalid CID prefix");
         }
         Multicodec algorithm = Multicodec.of(function)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("No hash of the code %#x is known".formatted(function)));
+                .orElseThrow(() -> new IllegalArgumentException("Unknown hash code %#x".formatted(function)));
         return Block.of((int) version, codec, algorithm, (int) length, data);
     }
 

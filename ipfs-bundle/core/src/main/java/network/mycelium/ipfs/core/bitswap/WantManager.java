@@ -393,7 +393,7 @@ public final class WantManager<S> {
     public String story(Multihash hash) {
         Wanted wanted = wants.get(hash);
         if (sources.isEmpty() || wanted == null) {
-            return "no peer that speaks bitswap is connected";
+            return "no bitswap peer is connected";
         }
         return wanted.story();
     }

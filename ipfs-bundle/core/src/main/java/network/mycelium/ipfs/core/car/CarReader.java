@@ -41,14 +41,14 @@ public final class CarReader {
             header = header();
         }
         if (version(header) != 1 || !(header.get("roots") instanceof Items(List<Ipld> links))) {
-            throw new IllegalArgumentException("This CAR has a version or a header that is not known");
+            throw new IllegalArgumentException("This CAR has an unknown version or header");
         }
         this.roots = links.stream()
                 .map(link -> {
                     if (link instanceof Ipld.Link(Cid cid)) {
                         return cid;
                     }
-                    throw new IllegalArgumentException("A CAR has a root that is no link");
+                    throw new IllegalArgumentException("This CAR has a root that is not a link");
                 })
                 .toList();
     }
@@ -73,12 +73,12 @@ public final class CarReader {
         // The first header has 11 bytes.
         long before = begin - SECOND_HEADER - 11;
         if (before < 0 || size < 0) {
-            throw new IllegalArgumentException("This CAR says that its blocks are where they cannot be");
+            throw new IllegalArgumentException("This CAR has an invalid data offset");
         }
         try {
             in.skipNBytes(before);
         } catch (EOFException e) {
-            throw new IllegalArgumentException("This CAR is cut off", e);
+            throw new IllegalArgumentException("This CAR is truncated", e);
         }
         left = size;
         endIsKnown = true;
@@ -99,8 +99,7 @@ public final class CarReader {
         int name = nameLength(bytes);
         var block = new Block(Cid.parse(Arrays.copyOf(bytes, name)), Arrays.copyOfRange(bytes, name, bytes.length));
         if (!block.isGenuine()) {
-            throw new IllegalArgumentException(
-                    "The block %s has other bytes than its name says".formatted(block.cid()));
+            throw new IllegalArgumentException("The block %s does not match its CID".formatted(block.cid()));
         }
         return Optional.of(block);
     }
@@ -123,7 +122,7 @@ public final class CarReader {
         int first = in.read();
         if (first < 0) {
             if (endIsKnown) {
-                throw new IllegalArgumentException("This CAR is cut off");
+                throw new IllegalArgumentException("This CAR is truncated");
             }
             return Optional.empty();
         }
@@ -132,12 +131,13 @@ public final class CarReader {
         for (int next = first; next > 0x7f; bytes++) {
             next = in.read();
             if (next < 0 || bytes > 4) {
-                throw new IllegalArgumentException("This CAR is cut off, or damaged");
+                throw new IllegalArgumentException("This CAR is truncated or corrupt");
             }
             size |= (long) (next & 0x7f) << 7 * bytes;
         }
         if (size == 0 || size > most || size > left - bytes) {
-            throw new IllegalArgumentException("This CAR has a part of %d bytes, of %d at most".formatted(size, most));
+            throw new IllegalArgumentException(
+                    "This CAR has a section of %d bytes; the limit is %d".formatted(size, most));
         }
         left -= bytes + size;
         return Optional.of(take((int) size));
@@ -146,7 +146,7 @@ public final class CarReader {
     private byte[] take(int size) throws IOException {
         byte[] bytes = in.readNBytes(size);
         if (bytes.length < size) {
-            throw new IllegalArgumentException("This CAR is cut off");
+            throw new IllegalArgumentException("This CAR is truncated");
         }
         return bytes;
     }

@@ -109,7 +109,7 @@ public final class DagCbor {
             bytes.get(utf8);
             return utf8;
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("A text has half of a character", e);
+            throw new IllegalArgumentException("A string has an unpaired surrogate", e);
         }
     }
 
@@ -134,19 +134,19 @@ public final class DagCbor {
         }
 
         IllegalArgumentException wrong(String what) {
-            return new IllegalArgumentException("This is no dag-cbor, at byte %d: %s".formatted(at, what));
+            return new IllegalArgumentException("Invalid dag-cbor at byte %d: %s".formatted(at, what));
         }
 
         private int next() {
             if (at == bytes.length) {
-                throw wrong("it is cut off");
+                throw wrong("it is truncated");
             }
             return bytes[at++] & 0xff;
         }
 
         Ipld value(int depth) {
             if (depth > MAX_DEPTH) {
-                throw wrong("values are more than %d deep in each other".formatted(MAX_DEPTH));
+                throw wrong("values are nested more than %d deep".formatted(MAX_DEPTH));
             }
             int head = next();
             int kind = head >>> 5;
@@ -174,7 +174,7 @@ public final class DagCbor {
                 return size;
             }
             if (size > 27) {
-                throw wrong("a length is left open");
+                throw wrong("indefinite lengths are not allowed");
             }
             int count = 1 << size - 24;
             long value = 0;
@@ -183,7 +183,7 @@ public final class DagCbor {
             }
             boolean isShortest = count == 1 ? value >= 24 : value >>> 4 * count != 0;
             if (!isShortest) {
-                throw wrong("a number is longer than it must be");
+                throw wrong("a number is not in its shortest form");
             }
             return value;
         }
@@ -194,14 +194,14 @@ public final class DagCbor {
                 case 0xf5 -> new Bool(true);
                 case 0xf6 -> new Null();
                 case 0xfb -> new Real(ByteBuffer.wrap(take(Double.BYTES)).getDouble());
-                default -> throw wrong("there is no value %#x".formatted(head));
+                default -> throw wrong("unsupported value %#x".formatted(head));
             };
         }
 
         /// Before memory is taken for them, there must be bytes for so many.
         private int count(long value, int least) {
             if (value < 0 || value > (bytes.length - at) / least) {
-                throw wrong("there are not %s values in it".formatted(Long.toUnsignedString(value)));
+                throw wrong("it is too short for %s values".formatted(Long.toUnsignedString(value)));
             }
             return (int) value;
         }
@@ -219,7 +219,7 @@ public final class DagCbor {
                         .decode(ByteBuffer.wrap(utf8))
                         .toString();
             } catch (CharacterCodingException e) {
-                throw wrong("a text is no UTF-8");
+                throw wrong("a string is not UTF-8");
             }
         }
 
@@ -237,11 +237,11 @@ public final class DagCbor {
             for (int i = 0; i < count; i++) {
                 int head = next();
                 if (head >>> 5 != 3) {
-                    throw wrong("a key is no text");
+                    throw wrong("a key is not a string");
                 }
                 byte[] key = take(number(head & 31));
                 if (before != null && compareKeys(before, key) >= 0) {
-                    throw wrong("keys are out of order, or one is there twice");
+                    throw wrong("keys are out of order or duplicated");
                 }
                 before = key;
                 fields.put(text(key), value(depth + 1));
@@ -252,7 +252,7 @@ public final class DagCbor {
         private Ipld link(long tag) {
             int head = next();
             if (tag != LINK || head >>> 5 != 2) {
-                throw wrong("it has a tag that is no link");
+                throw wrong("it has a tag that is not a link");
             }
             byte[] name = take(number(head & 31));
             if (name.length == 0 || name[0] != 0) {

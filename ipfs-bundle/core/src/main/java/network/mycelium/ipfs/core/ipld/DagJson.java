@@ -69,7 +69,7 @@ public final class DagJson {
 
     private static void write(Map<String, Ipld> fields, StringBuilder out) {
         if (fields.size() == 1 && fields.containsKey(SLASH)) {
-            throw new IllegalArgumentException("A map with the key / alone would be taken for a link");
+            throw new IllegalArgumentException("A map whose only key is / would be read as a link");
         }
         out.append('{');
         String[] comma = {""};
@@ -148,12 +148,12 @@ public final class DagJson {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("This is no dag-json: it is no UTF-8", e);
+            throw new IllegalArgumentException("Invalid dag-json: it is not UTF-8", e);
         }
         var in = new Input(text);
         Ipld value = in.value(0);
         if (in.peek() != Input.END) {
-            throw in.wrong("something follows the value");
+            throw in.wrong("unexpected data after the value");
         }
         return value;
     }
@@ -169,7 +169,7 @@ public final class DagJson {
         }
 
         IllegalArgumentException wrong(String what) {
-            return new IllegalArgumentException("This is no dag-json, at character %d: %s".formatted(at, what));
+            return new IllegalArgumentException("Invalid dag-json at character %d: %s".formatted(at, what));
         }
 
         /// The next one that is no space.
@@ -189,7 +189,7 @@ public final class DagJson {
 
         Ipld value(int depth) {
             if (depth > DagCbor.MAX_DEPTH) {
-                throw wrong("values are more than %d deep in each other".formatted(DagCbor.MAX_DEPTH));
+                throw wrong("values are nested more than %d deep".formatted(DagCbor.MAX_DEPTH));
             }
             return switch (peek()) {
                 case 'n' -> word("null", new Null());
@@ -214,7 +214,7 @@ public final class DagJson {
             }
             String digits = text.substring(start, at);
             if (digits.length() > MAX_DIGITS || !digits.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
-                throw wrong("this is no value");
+                throw wrong("expected a value");
             }
             return digits.matches("-?[0-9]+") ? new Int(new BigInteger(digits)) : new Real(Double.parseDouble(digits));
         }
@@ -224,14 +224,14 @@ public final class DagJson {
             var out = new StringBuilder();
             while (true) {
                 if (at >= text.length()) {
-                    throw wrong("a text has no end");
+                    throw wrong("a string is not terminated");
                 }
                 char c = text.charAt(at++);
                 if (c == '"') {
                     return out.toString();
                 }
                 if (c < ' ') {
-                    throw wrong("a text has a control character");
+                    throw wrong("a string has a control character");
                 }
                 out.append(c == '\\' ? escaped() : c);
             }
@@ -249,12 +249,12 @@ public final class DagJson {
                 case 'u' -> {
                     String code = text.substring(at, Math.min(at + 4, text.length()));
                     if (!code.matches("[0-9a-fA-F]{4}")) {
-                        throw wrong("\\u takes four digits");
+                        throw wrong("\\u requires four digits");
                     }
                     at += 4;
                     yield (char) Integer.parseInt(code, 16);
                 }
-                default -> throw wrong("there is no \\" + c);
+                default -> throw wrong("invalid escape \\" + c);
             };
         }
 
@@ -292,7 +292,7 @@ public final class DagJson {
             peek();
             expect(":");
             if (fields.put(key, value(depth + 1)) != null) {
-                throw wrong("the key %s is there twice".formatted(key));
+                throw wrong("duplicate key %s".formatted(key));
             }
         }
 
@@ -306,7 +306,7 @@ public final class DagJson {
                 case Fields(Map<String, Ipld> inner)
                 when inner.size() == 1 && inner.get(BYTES) instanceof Text(String base64) ->
                     new Bytes(Base64.getDecoder().decode(base64));
-                default -> throw wrong("the key / stands for links and bytes alone");
+                default -> throw wrong("the key / is reserved for links and bytes");
             };
         }
     }

@@ -57,7 +57,8 @@ public record DagPb(List<Link> links, Optional<byte[]> data) {
             } else if (field == 2 && (before != 1 || links.isEmpty())) {
                 links.add(link(in.message()));
             } else {
-                throw new IllegalArgumentException("dag-pb has its links together, its bytes once, and nothing else");
+                throw new IllegalArgumentException(
+                        "a dag-pb node must have contiguous links, at most one data field, and no other fields");
             }
         }
         return new DagPb(links, Optional.ofNullable(data));
@@ -70,17 +71,17 @@ public record DagPb(List<Link> links, Optional<byte[]> data) {
         int before = 0;
         for (int field; (field = in.next()) != 0; before = field) {
             if (field <= before) {
-                throw new IllegalArgumentException("a link of dag-pb has each part once, in their order");
+                throw new IllegalArgumentException("the fields of a dag-pb link are duplicated or out of order");
             }
             switch (field) {
                 case 1 -> cid = Cid.parse(in.bytes());
                 case 2 -> name = Optional.of(in.utf8());
                 case 3 -> size = OptionalLong.of(in.varint());
-                default -> throw new IllegalArgumentException("a link of dag-pb has an unknown part " + field);
+                default -> throw new IllegalArgumentException("a dag-pb link has the unknown field " + field);
             }
         }
         if (cid == null) {
-            throw new IllegalArgumentException("a link of dag-pb names nothing");
+            throw new IllegalArgumentException("a dag-pb link has no CID");
         }
         return new Link(cid, name, size);
     }

@@ -21,7 +21,8 @@ public sealed interface Ipld {
 
         public Int {
             if (value.compareTo(END) >= 0 || value.compareTo(END.negate()) < 0) {
-                throw new IllegalArgumentException("A whole number has 64 bits, not %d".formatted(value.bitLength()));
+                throw new IllegalArgumentException(
+                        "An integer is limited to 64 bits, got %d".formatted(value.bitLength()));
             }
         }
 
@@ -34,7 +35,7 @@ public sealed interface Ipld {
     record Real(double value) implements Ipld {
         public Real {
             if (!Double.isFinite(value)) {
-                throw new IllegalArgumentException("There is no value " + value);
+                throw new IllegalArgumentException("Unsupported value " + value);
             }
         }
     }

@@ -31,11 +31,11 @@ public record Chunking(boolean byContent, int size) {
 
     public Chunking {
         if (size < 1 || size > MAX) {
-            throw new IllegalArgumentException("A piece of a file has 1 to %d bytes, not %d.".formatted(MAX, size));
+            throw new IllegalArgumentException("The chunk size must be 1 to %d bytes, not %d.".formatted(MAX, size));
         }
         if (byContent && (size < MIN_BY_CONTENT || size > MAX / FastCdc.SPREAD || Integer.bitCount(size) != 1)) {
             throw new IllegalArgumentException(
-                    "Pieces that follow from the content have %d to %d bytes, a power of two, not %d."
+                    "The size of content-defined chunks must be a power of two from %d to %d bytes, not %d."
                             .formatted(MIN_BY_CONTENT, MAX / FastCdc.SPREAD, size));
         }
     }
@@ -47,7 +47,7 @@ public record Chunking(boolean byContent, int size) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "Files are cut by size-BYTES or fastcdc-BYTES, not by '%s'.".formatted(text));
+                    "Invalid chunker '%s': expected size-BYTES or fastcdc-BYTES.".formatted(text));
         }
         return new Chunking(parts.group(1).equals("fastcdc"), Integer.parseInt(parts.group(2)));
     }

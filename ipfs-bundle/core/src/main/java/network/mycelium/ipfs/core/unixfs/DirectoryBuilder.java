@@ -44,10 +44,10 @@ public final class DirectoryBuilder {
     /// @throws IllegalArgumentException if the name is none that an entry can have, or is there already
     public DirectoryBuilder add(String name, Entry entry) {
         if (name.isEmpty() || name.equals(".") || name.equals("..") || name.contains("/") || name.indexOf(0) >= 0) {
-            throw new IllegalArgumentException("No entry of a directory can be called '%s'".formatted(name));
+            throw new IllegalArgumentException("Invalid name for a directory entry: '%s'".formatted(name));
         }
         if (entries.putIfAbsent(name, entry) != null) {
-            throw new IllegalArgumentException("Two entries of a directory are called '%s'".formatted(name));
+            throw new IllegalArgumentException("Duplicate directory entry '%s'".formatted(name));
         }
         return this;
     }

@@ -74,7 +74,7 @@ public final class FileBuilder {
     /// @throws IllegalStateException if this file has leaves of another kind
     public void link(Cid raw, int size) throws IOException {
         if (!profile.rawLeaves() || raw.codec() != Multicodec.RAW.code()) {
-            throw new IllegalStateException("Only bare content can be linked as a part of a file");
+            throw new IllegalStateException("Only raw blocks can be linked as a part of a file");
         }
         add(0, new Entry(raw, size, size));
     }

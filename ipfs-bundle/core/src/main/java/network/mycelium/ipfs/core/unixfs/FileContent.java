@@ -126,16 +126,16 @@ public final class FileContent {
         if (UnixFsReader.isRaw(cid)) {
             byte[] data = source.get(cid).data();
             if (data.length != size) {
-                throw UnixFsReader.wrong(cid, "it has another length than is said of it");
+                throw UnixFsReader.wrong(cid, "its length differs from the declared one");
             }
             return part(data, from, to);
         }
         UnixFsReader.Node node = reader.node(cid);
         if (node.data().type() != Type.FILE && node.data().type() != Type.RAW) {
-            throw UnixFsReader.wrong(cid, "it is no file");
+            throw UnixFsReader.wrong(cid, "it is not a file");
         }
         if (UnixFsReader.size(cid, node) != size) {
-            throw UnixFsReader.wrong(cid, "it has another length than is said of it");
+            throw UnixFsReader.wrong(cid, "its length differs from the declared one");
         }
         byte[] own = node.data().data().orElse(new byte[0]);
         way.push(new Step(node, own.length, from, to));

@@ -40,7 +40,7 @@ public record UnixFs(
     public record Time(long seconds, int nanos) {
         public Time {
             if (nanos < 0 || nanos > 999_999_999) {
-                throw new IllegalArgumentException("a time has less than a billion nanoseconds, not " + nanos);
+                throw new IllegalArgumentException("the nanoseconds of a time must be below one billion, not " + nanos);
             }
         }
     }
@@ -107,21 +107,21 @@ public record UnixFs(
             }
         }
         if (type == null) {
-            throw new IllegalArgumentException("a node of a file system says what it is");
+            throw new IllegalArgumentException("a UnixFS node has no type");
         }
         return new UnixFs(type, Optional.ofNullable(data), size, sizes, hash, fanout, mode, modified);
     }
 
     private static Type type(long number) {
         if (number < 0 || number >= Type.values().length) {
-            throw new IllegalArgumentException("there is no kind %d of nodes of a file system".formatted(number));
+            throw new IllegalArgumentException("unknown UnixFS node type %d".formatted(number));
         }
         return Type.values()[(int) number];
     }
 
     private static long length(long value) {
         if (value < 0) {
-            throw new IllegalArgumentException("a file is longer than any can be");
+            throw new IllegalArgumentException("the file size is out of range");
         }
         return value;
     }
@@ -135,7 +135,7 @@ public record UnixFs(
                 case 2 -> {
                     nanos = in.fixed32();
                     if (nanos == 0) {
-                        throw new IllegalArgumentException("a time leaves no nanoseconds out");
+                        throw new IllegalArgumentException("a time must omit its nanoseconds if they are zero");
                     }
                 }
                 default -> {}

@@ -37,7 +37,7 @@ public final class UnixFsReader {
     }
 
     static IOException wrong(Cid cid, String why) {
-        return new IOException("%s is no good part of a file system: %s".formatted(cid, why));
+        return new IOException("%s is not a valid UnixFS node: %s".formatted(cid, why));
     }
 
     Node node(Cid cid) throws IOException {
@@ -47,7 +47,7 @@ public final class UnixFsReader {
         try {
             DagPb links = DagPb.decode(source.get(cid).data());
             UnixFs data = UnixFs.decode(
-                    links.data().orElseThrow(() -> new IllegalArgumentException("it does not say what it is")));
+                    links.data().orElseThrow(() -> new IllegalArgumentException("it has no UnixFS data")));
             return new Node(links, data);
         } catch (IllegalArgumentException e) {
             throw new IOException(wrong(cid, e.getMessage()).getMessage(), e);
@@ -85,16 +85,16 @@ public final class UnixFsReader {
     static long size(Cid cid, Node node) throws IOException {
         long size = node.data().data().map(bytes -> bytes.length).orElse(0);
         if (node.data().sizes().size() != node.links().links().size()) {
-            throw wrong(cid, "it does not tell the size of each part");
+            throw wrong(cid, "it lacks the size of a part");
         }
         for (long part : node.data().sizes()) {
             size += part;
             if (size < 0) {
-                throw wrong(cid, "it says to be longer than any file");
+                throw wrong(cid, "its declared size is out of range");
             }
         }
         if (size != node.data().size().orElse(0)) {
-            throw wrong(cid, "its parts have another length together");
+            throw wrong(cid, "the sizes of its parts do not add up to its size");
         }
         return size;
     }
@@ -114,11 +114,11 @@ public final class UnixFsReader {
     public FileContent open(Cid file, long from, long to) throws IOException {
         Stat stat = stat(file);
         if (stat.type() != Type.FILE) {
-            throw wrong(file, "it is no file");
+            throw wrong(file, "it is not a file");
         }
         long size = stat.size();
         if (from < 0 || from > to) {
-            throw new IllegalArgumentException("there are no bytes from %d to %d".formatted(from, to));
+            throw new IllegalArgumentException("invalid byte range %d to %d".formatted(from, to));
         }
         return new FileContent(source, this, file, size, from, Math.min(to, size));
     }
@@ -127,7 +127,7 @@ public final class UnixFsReader {
     public String target(Cid symlink) throws IOException {
         Node node = node(symlink);
         if (node.data().type() != Type.SYMLINK) {
-            throw wrong(symlink, "it is no symlink");
+            throw wrong(symlink, "it is not a symlink");
         }
         return new String(node.data().data().orElse(new byte[0]), UTF_8);
     }
@@ -175,7 +175,7 @@ public final class UnixFsReader {
             throw wrong(cid, "it is more than %d blocks deep".formatted(MAX_DEPTH));
         }
         if (listing.nodes++ > Listing.MAX_EMPTY + 2L * listing.found.size()) {
-            throw wrong(cid, "it is of a trie that has more blocks than entries");
+            throw wrong(cid, "it belongs to a HAMT that has more blocks than entries");
         }
         Node node = node(cid);
         int prefix = prefix(cid, node.data());
@@ -185,7 +185,7 @@ public final class UnixFsReader {
             }
             String name = link.name().orElse("");
             if (name.length() < prefix) {
-                throw wrong(cid, "a trie has a name without its place");
+                throw wrong(cid, "a HAMT link name lacks its bucket prefix");
             }
             if (prefix > 0 && name.length() == prefix) {
                 list(link.cid(), listing, depth + 1);
@@ -202,11 +202,11 @@ public final class UnixFsReader {
             case HAMT_SHARD -> {
                 long fanout = data.fanout().orElse(0);
                 if (fanout < 8 || fanout > 1_024 || Long.bitCount(fanout) != 1) {
-                    throw wrong(cid, "a trie has 8 to 1024 places, a power of two");
+                    throw wrong(cid, "the fanout of a HAMT must be a power of two from 8 to 1024");
                 }
                 yield Long.toHexString(fanout - 1).length();
             }
-            default -> throw wrong(cid, "it is no directory");
+            default -> throw wrong(cid, "it is not a directory");
         };
     }
 

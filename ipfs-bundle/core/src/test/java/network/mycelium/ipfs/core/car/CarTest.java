@@ -115,6 +115,6 @@ class CarTest {
             }
         }
         byte[] huge = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x7f};
-        assertThatThrownBy(() -> read(huge)).hasMessageContaining("at most");
+        assertThatThrownBy(() -> read(huge)).hasMessageContaining("the limit is");
     }
 }

@@ -22,7 +22,7 @@ class LinksTest {
     void links_are_found_in_every_format_as_often_as_they_stand() {
         Ipld value = new Fields(Map.of(
                 "a", new Items(List.of(new Ipld.Link(one), new Ipld.Link(two), new Ipld.Link(one))),
-                "b", new Ipld.Text("no link")));
+                "b", new Ipld.Text("not a link")));
         assertThat(Links.of(Block.of(Multicodec.DAG_CBOR, DagCbor.encode(value))))
                 .containsExactly(one, two, one);
         assertThat(Links.of(Block.of(Multicodec.DAG_JSON, DagJson.encode(value))))

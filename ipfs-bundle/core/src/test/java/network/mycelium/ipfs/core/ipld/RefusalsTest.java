@@ -18,26 +18,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RefusalsTest {
     @ParameterizedTest
     @CsvSource({
-        "1800, a number is longer",
-        "190001, a number is longer",
-        "1a00000001, a number is longer",
-        "1b0000000000000001, a number is longer",
-        "9f01ff, a length is left open",
-        "f7, there is no value",
-        "f93c00, there is no value",
-        "fb7ff0000000000000, There is no value Infinity",
-        "fb7ff8000000000000, There is no value NaN",
+        "1800, not in its shortest form",
+        "190001, not in its shortest form",
+        "1a00000001, not in its shortest form",
+        "1b0000000000000001, not in its shortest form",
+        "9f01ff, indefinite lengths",
+        "f7, unsupported value",
+        "f93c00, unsupported value",
+        "fb7ff0000000000000, Unsupported value Infinity",
+        "fb7ff8000000000000, Unsupported value NaN",
         "a2616201616102, keys are out of order",
         "a2616101616102, keys are out of order",
-        "a10102, a key is no text",
-        "c11a514b67b0, a tag that is no link",
+        "a10102, a key is not a string",
+        "c11a514b67b0, a tag that is not a link",
         "d82a4101, does not begin with 0",
-        "62c328, no UTF-8",
+        "62c328, not UTF-8",
         "0000, follow the value",
-        "5affffffff, there are not 4294967295 values",
-        "9b7fffffffffffffff, there are not 9223372036854775807 values",
-        "bbffffffffffffffff, there are not 18446744073709551615 values",
-        "82, there are not 2 values"
+        "5affffffff, too short for 4294967295 values",
+        "9b7fffffffffffffff, too short for 9223372036854775807 values",
+        "bbffffffffffffffff, too short for 18446744073709551615 values",
+        "82, too short for 2 values"
     })
     void dag_cbor_has_one_form(String hex, String why) {
         assertThatThrownBy(() -> DagCbor.decode(HexFormat.of().parseHex(hex)))
@@ -75,9 +75,9 @@ class RefusalsTest {
     void what_is_too_deep_is_refused_before_the_stack_ends() {
         byte[] deep = new byte[1 << 20];
         Arrays.fill(deep, (byte) 0x81);
-        assertThatThrownBy(() -> DagCbor.decode(deep)).hasMessageContaining("deep in each other");
+        assertThatThrownBy(() -> DagCbor.decode(deep)).hasMessageContaining("nested more than");
         Arrays.fill(deep, (byte) '[');
-        assertThatThrownBy(() -> DagJson.decode(deep)).hasMessageContaining("deep in each other");
+        assertThatThrownBy(() -> DagJson.decode(deep)).hasMessageContaining("nested more than");
     }
 
     @Test

@@ -45,7 +45,7 @@ class DirectoryBombTest {
         Cid bomb = below;
         assertThatThrownBy(() -> reader.list(bomb))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("trie");
+                .hasMessageContaining("HAMT");
     }
 
     @Test

@@ -185,7 +185,7 @@ class UnixFsTest {
         }
         for (long fanout : new long[] {0, 7, 4, 2_048, 1L << 31}) {
             Cid trie = node(Type.HAMT_SHARD, List.of(link), none, List.of(), OptionalLong.of(fanout));
-            assertThatThrownBy(() -> reader.list(trie)).hasMessageContaining("8 to 1024 places");
+            assertThatThrownBy(() -> reader.list(trie)).hasMessageContaining("from 8 to 1024");
         }
     }
 

@@ -21,7 +21,7 @@ record ProviderAnswer(List<PeerId> providers) {
                 providers.add(PeerId.parse(in.bytes()));
             }
             if (providers.size() > MAX_PROVIDERS) {
-                throw new IllegalArgumentException("An answer has more than %d providers".formatted(MAX_PROVIDERS));
+                throw new IllegalArgumentException("A response has more than %d providers".formatted(MAX_PROVIDERS));
             }
         }
         return new ProviderAnswer(providers);

@@ -79,7 +79,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
     private void answer(Stream stream) throws IOException {
         PeerId peer = stream.peer();
         if (presence.state(peer) == Presence.State.DEAD) {
-            throw new IOException("%s is no living member, so it is not heard about blocks".formatted(peer));
+            throw new IOException("%s is not a live member, so its announcements are ignored".formatted(peer));
         }
         if (!admitted.test(peer)) {
             throw new IOException("%s has no access to the index of providers".formatted(peer));
@@ -90,7 +90,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
             try {
                 request = ProviderRequest.parse(bytes);
             } catch (IllegalArgumentException e) {
-                throw new IOException("%s says nothing sensible of blocks: %s".formatted(peer, e.getMessage()), e);
+                throw new IOException("%s sent an invalid provider request: %s".formatted(peer, e.getMessage()), e);
             }
             Delimited.write(stream, new ProviderAnswer(take(peer, request)).toBytes());
         }
@@ -110,12 +110,12 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
     public void provide(Cid content) throws IOException {
         long now = System.nanoTime();
         if (!provided.add(content.hash(), now)) {
-            throw new IOException(
-                    "%d blocks are told of already, so %s is not: tell of roots only".formatted(Provided.MAX, content));
+            throw new IOException("%d blocks are already announced, so %s is not: announce only roots"
+                    .formatted(Provided.MAX, content));
         }
         keepers.update(living());
         if (tell(List.of(content.hash()), now) == 0) {
-            throw new IOException("no member took note that %s is here; they are told again later".formatted(content));
+            throw new IOException("no member stored the announcement of %s; it will be retried".formatted(content));
         }
     }
 
@@ -159,7 +159,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
             }
             return true;
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} did not hear which blocks are here: {1}", keeper, e.getMessage());
+            LOG.log(Level.DEBUG, "Cannot announce blocks to {0}: {1}", keeper, e.getMessage());
             return false;
         }
     }
@@ -174,7 +174,7 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
             return ProviderAnswer.parse(Delimited.read(stream.input(), ProviderAnswer.MAX))
                     .providers();
         } catch (IllegalArgumentException e) {
-            throw new IOException("%s gives no sensible answer: %s".formatted(keeper, e.getMessage()), e);
+            throw new IOException("%s sent an invalid response: %s".formatted(keeper, e.getMessage()), e);
         }
     }
 
@@ -209,14 +209,14 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
                     answers++;
                 } catch (ExecutionException e) {
                     failure = new IOException(
-                            "who has %s is not known: %s"
+                            "cannot find providers of %s: %s"
                                     .formatted(content, e.getCause().getMessage()),
                             e);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while " + content + " is looked for");
+            throw new InterruptedIOException("interrupted while looking up " + content);
         } finally {
             each.shutdownNow();
         }
@@ -240,9 +240,9 @@ public final class ProviderIndex implements ContentRouting, AutoCloseable {
                 registration.close();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while the index of providers ends");
+                throw new InterruptedIOException("interrupted while stopping the provider index");
             } catch (Exception e) {
-                throw new IOException("the index of providers cannot be taken back: " + e.getMessage(), e);
+                throw new IOException("cannot unregister the provider index: " + e.getMessage(), e);
             }
         }
         registrations.clear();

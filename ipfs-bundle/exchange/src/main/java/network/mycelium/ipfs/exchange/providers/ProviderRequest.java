@@ -33,7 +33,7 @@ record ProviderRequest(List<Multihash> provided, Optional<Multihash> wanted) {
                 default -> {}
             }
             if (provided.size() > MAX_HASHES) {
-                throw new IllegalArgumentException("A request tells of more than %d blocks".formatted(MAX_HASHES));
+                throw new IllegalArgumentException("A request announces more than %d blocks".formatted(MAX_HASHES));
             }
         }
         return new ProviderRequest(provided, wanted);

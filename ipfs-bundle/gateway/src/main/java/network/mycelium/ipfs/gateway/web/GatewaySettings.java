@@ -18,7 +18,8 @@ public record GatewaySettings(Duration patience, long memory, int entries, Set<M
         refused = Set.copyOf(refused);
         if (patience.isNegative() || memory < 0 || entries < 1) {
             throw new IllegalArgumentException(
-                    "A gateway waits for %s, keeps %d bytes, shows %d entries".formatted(patience, memory, entries));
+                    "Invalid gateway settings: timeout %s, cache of %d bytes, %d directory entries"
+                            .formatted(patience, memory, entries));
         }
     }
 }

@@ -35,7 +35,7 @@ record BundleDag(Cid root, List<Block> nodes) {
             }
             return Optional.of(new BundleDag(file.finish().cid(), nodes));
         } catch (IOException e) {
-            throw new IllegalStateException("A list does not fail", e);
+            throw new IllegalStateException("Unexpected failure while collecting blocks in memory", e);
         }
     }
 

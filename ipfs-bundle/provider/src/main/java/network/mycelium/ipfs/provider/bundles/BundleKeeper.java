@@ -124,7 +124,7 @@ public final class BundleKeeper {
     private static void store(Cid cid, byte[] data, Hold hold) throws IOException {
         var block = new Block(cid, data);
         if (!block.isGenuine()) {
-            throw new IOException("the cache has a damaged bundle: its part %s has other bytes".formatted(cid));
+            throw new IOException("a cached bundle is corrupt: its chunk %s does not match its hash".formatted(cid));
         }
         hold.put(block);
     }

@@ -9,12 +9,12 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String PID = "network.mycelium.ipfs.bundles";
 
     @AttributeDefinition(
-            description = "Whether the bundles that this node has are kept as content too, so that others"
-                    + " find them by their CIDs. They take their room twice")
+            description = "Whether this node also stores its bundles in IPFS, so that peers find them by CID. This"
+                    + " doubles their disk usage")
     boolean keep() default false;
 
     @AttributeDefinition(
-            description = "Whether a bundle that is missing is looked for as content first, and then at the network's"
-                    + " members directly; else in the other order")
+            description = "Whether a missing bundle is fetched from IPFS first and then directly from members; false"
+                    + " reverses the order")
     boolean first() default false;
 }

@@ -125,7 +125,7 @@ class BundlesTest {
         try (var network = new MemoryNetwork(1, Conditions.LOCAL);
                 var node = new TestNode(network, folder.resolve("one"))) {
             jar[250_000]++;
-            assertThatThrownBy(() -> keeper(node, true, jar, bundle).look()).hasMessageContaining("damaged bundle");
+            assertThatThrownBy(() -> keeper(node, true, jar, bundle).look()).hasMessageContaining("bundle is corrupt");
             assertThat(node.ipfs
                             .store()
                             .pins()

@@ -80,7 +80,7 @@ class MachineSnapshotsTest {
         here().take("web", "one", 1, MachineSnapshotsTest::take);
         Files.writeString(home.resolve("web/snapshots/one/about"), "{}");
         assertThat(here().of("web")).isEmpty();
-        assertThatIOException().isThrownBy(() -> here().of("web", "one")).withMessageContaining("is no snapshot");
+        assertThatIOException().isThrownBy(() -> here().of("web", "one")).withMessageContaining("is not a snapshot");
         here().delete("web", "one");
         assertThat(home.resolve("web/snapshots")).isEmptyDirectory();
     }

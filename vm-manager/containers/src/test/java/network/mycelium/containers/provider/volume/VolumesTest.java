@@ -53,7 +53,7 @@ class VolumesTest {
                     .matches(mount -> mount.source().equals(data));
         }
         Files.writeString(temp.resolve("config/container-paths"), "srv\n");
-        assertRefused(host, "no absolute path");
+        assertRefused(host, "not an absolute path");
     }
 
     @Test

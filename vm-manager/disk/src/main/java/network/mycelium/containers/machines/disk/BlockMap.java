@@ -118,7 +118,7 @@ final class BlockMap implements AutoCloseable {
         if (header.remaining() < HEADER
                 || header.getLong() != MAGIC
                 || !header(header.getLong(), header.getLong()).equals(header.rewind())) {
-            throw new IOException("%s is damaged: the disk cannot be read without it".formatted(path));
+            throw new IOException("%s is corrupt: the disk cannot be read without it".formatted(path));
         }
         return header;
     }
@@ -126,7 +126,7 @@ final class BlockMap implements AutoCloseable {
     private static void check(Path path, SteadyFile file, long bytes, long image) throws IOException {
         ByteBuffer header = readHeader(path, file);
         if (!header.equals(header(bytes, image))) {
-            throw new IOException("%s is of a disk of %d bytes over an image of %d, not of %d over %d"
+            throw new IOException("%s describes a disk of %d bytes on an image of %d; expected %d on %d"
                     .formatted(path, header.getLong(8), header.getLong(16), bytes, image));
         }
     }

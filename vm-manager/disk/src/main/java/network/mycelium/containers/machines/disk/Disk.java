@@ -74,7 +74,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
     /// @param boot identifies this boot of the host. Under another one, only flushed blocks are trusted
     public static Disk open(Path image, Path folder, long bytes, String boot) throws IOException {
         if (bytes <= 0 || bytes > LARGEST || Files.size(image) > bytes) {
-            throw new IOException("A disk over %s takes from %d to %d bytes, not %d"
+            throw new IOException("A disk based on %s must have %d to %d bytes, not %d"
                     .formatted(image, Files.size(image), LARGEST, bytes));
         }
         AtomicFiles.createFolders(folder);
@@ -131,7 +131,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
     private void check(long offset, long length) {
         if (offset < 0 || length < 0 || offset > bytes - length) {
             throw new IllegalArgumentException(
-                    "%d bytes at %d are not on a disk of %d bytes".formatted(length, offset, bytes));
+                    "%d bytes at offset %d are outside a disk of %d bytes".formatted(length, offset, bytes));
         }
     }
 
@@ -268,7 +268,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
         writing.lock();
         try {
             if (copying != null) {
-                throw new IOException("Another copy of this disk is being made");
+                throw new IOException("Another copy of this disk is in progress");
             }
             copying = DiskCopy.begin(
                     new DiskCopy.Source(data, extents, bytes, image.size(), map.written(), writing),

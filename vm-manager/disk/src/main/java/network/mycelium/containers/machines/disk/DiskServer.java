@@ -74,7 +74,7 @@ public final class DiskServer implements AutoCloseable {
                 LOG.log(Level.DEBUG, "The disk at {0} is no longer served", socket);
             } catch (IOException e) {
                 // Such as too many open files: that passes.
-                LOG.log(Level.WARNING, "The disk at {0} takes no client now: {1}", socket, e.getMessage());
+                LOG.log(Level.WARNING, "The disk at {0} cannot accept a client: {1}", socket, e.getMessage());
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }

@@ -44,24 +44,25 @@ record Handshake(Wire wire, long bytes) {
                 .flip());
         int flags = wire.await(4).getInt();
         if ((flags & ~FLAGS) != 0) {
-            throw new IOException("The client has flags that nobody offered: %x".formatted(flags));
+            throw new IOException("The NBD client sent flags that were not offered: %x".formatted(flags));
         }
         while (true) {
             ByteBuffer head = wire.await(16);
             if (head.getLong() != OPTION) {
-                throw new IOException("The client sends no options");
+                throw new IOException("Invalid NBD option: wrong magic number");
             }
             int option = head.getInt();
             int length = head.getInt();
             if (length < 0 || length > MOST_OPTION) {
-                throw new IOException("The client's option %d has %d bytes".formatted(option, length));
+                throw new IOException("NBD option %d has an invalid length of %d bytes".formatted(option, length));
             }
             byte[] data = new byte[length];
             wire.await(length).get(data);
             switch (option) {
                 case EXPORT_NAME -> {
                     if (length > 0) {
-                        throw new IOException("The client asks for a disk by a name, and there is one without");
+                        throw new IOException(
+                                "The NBD client requested a named export, but the only export has no name");
                     }
                     begin((flags & NO_ZEROES) != 0);
                     return true;
@@ -76,7 +77,7 @@ record Handshake(Wire wire, long bytes) {
                         return true;
                     }
                 }
-                default -> refuse(option, UNSUPPORTED, "not offered here");
+                default -> refuse(option, UNSUPPORTED, "unsupported option");
             }
         }
     }
@@ -100,11 +101,11 @@ record Handshake(Wire wire, long bytes) {
     /// @return whether the client asked for the disk that there is
     private boolean tell(int option, ByteBuffer data) throws IOException {
         if (data.remaining() < 6 || data.getInt(0) < 0 || data.getInt(0) > data.remaining() - 6) {
-            refuse(option, INVALID, "a name and a list of numbers are expected");
+            refuse(option, INVALID, "expected an export name and a list of information types");
             return false;
         }
         if (data.getInt() != 0) {
-            refuse(option, UNKNOWN, "there is one disk, without a name");
+            refuse(option, UNKNOWN, "the only export has no name");
             return false;
         }
         reply(

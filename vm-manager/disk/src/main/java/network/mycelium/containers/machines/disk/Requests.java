@@ -63,7 +63,7 @@ final class Requests implements Runnable {
     private record Request(int flags, int type, long handle, long offset, int length) {
         static Request of(ByteBuffer head) throws IOException {
             if (head.getInt() != REQUEST) {
-                throw new IOException("The client sends no requests");
+                throw new IOException("Invalid NBD request: wrong magic number");
             }
             return new Request(head.getShort(), head.getShort(), head.getLong(), head.getLong(), head.getInt());
         }
@@ -159,11 +159,11 @@ final class Requests implements Runnable {
 
     /// Clients that go are nothing new; all else is a fault here.
     private void end(Exception cause) {
-        LOG.log(cause instanceof IOException ? Level.DEBUG : Level.ERROR, "A client of a disk is let go", cause);
+        LOG.log(cause instanceof IOException ? Level.DEBUG : Level.ERROR, "Disconnecting an NBD client", cause);
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "A connection to a disk did not close", e);
+            LOG.log(Level.DEBUG, "Cannot close an NBD connection", e);
         }
     }
 
@@ -209,7 +209,7 @@ final class Requests implements Runnable {
     /// Takes the data from the socket as fast as it can be written, part by part.
     private void write(Request request, int known) throws IOException {
         if (request.bytes() > MOST) {
-            throw new IOException("The client writes %d bytes at once".formatted(request.bytes()));
+            throw new IOException("The NBD client sent an oversized write of %d bytes".formatted(request.bytes()));
         }
         int fault = known;
         int done = 0;

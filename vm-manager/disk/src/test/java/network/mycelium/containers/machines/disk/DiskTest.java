@@ -349,13 +349,13 @@ class DiskTest {
         open("disk").close();
         assertThatIOException()
                 .isThrownBy(() -> Disk.open(image, folder.resolve("disk"), BYTES - 512))
-                .withMessageContaining("is of a disk of 1000448 bytes over an image of 300000");
+                .withMessageContaining("describes a disk of 1000448 bytes on an image of 300000");
         byte[] map = Files.readAllBytes(folder.resolve("disk/map"));
         map[9]++;
         Files.write(folder.resolve("disk/map"), map);
-        assertThatIOException().isThrownBy(() -> open("disk")).withMessageContaining("is damaged");
+        assertThatIOException().isThrownBy(() -> open("disk")).withMessageContaining("is corrupt");
         assertThatIOException()
                 .isThrownBy(() -> Disk.open(image, folder.resolve("small"), 100))
-                .withMessageContaining("takes from 300000");
+                .withMessageContaining("must have 300000");
     }
 }

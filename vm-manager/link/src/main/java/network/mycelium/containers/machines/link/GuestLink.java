@@ -116,7 +116,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
             }
         } catch (IOException e) {
             // Reading finds the same, and connects anew.
-            LOG.log(Level.DEBUG, "{0} takes no frames: {1}", socket, e.getMessage());
+            LOG.log(Level.DEBUG, "Cannot send frames to {0}: {1}", socket, e.getMessage());
             out.position(out.limit());
         }
         out.compact();
@@ -133,7 +133,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "{0} is not connected: {1}", socket, e.getMessage());
             } catch (RuntimeException e) {
-                LOG.log(Level.ERROR, "The network of a virtual machine is connected anew", e);
+                LOG.log(Level.ERROR, "Reconnecting the network of a VM", e);
             }
             connected(null);
             pause();
@@ -141,7 +141,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
         try {
             selector.close();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "What served {0} stays open: {1}", socket, e.getMessage());
+            LOG.log(Level.WARNING, "Cannot close the selector of {0}: {1}", socket, e.getMessage());
         }
     }
 
@@ -162,7 +162,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
                 selector.select(AGAIN.toMillis());
             }
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "{0} is tried without a pause: {1}", socket, e.getMessage());
+            LOG.log(Level.WARNING, "Retrying {0} without a delay: {1}", socket, e.getMessage());
         }
     }
 
@@ -217,7 +217,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
     private int length() throws IOException {
         int length = in.getInt(in.position());
         if (length < 0 || length > LARGEST) {
-            throw new IOException("QEMU sends a frame of %d bytes".formatted(length));
+            throw new IOException("QEMU sent a frame with an invalid length of %d bytes".formatted(length));
         }
         return length;
     }
@@ -233,7 +233,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
         try {
             pump();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} has no more frames: {1}", socket, e.getMessage());
+            LOG.log(Level.DEBUG, "Stopped reading frames from {0}: {1}", socket, e.getMessage());
         }
         return held.mark();
     }

@@ -24,16 +24,16 @@ public record Lease(
         if (!(address instanceof Inet4Address)
                 || !(router instanceof Inet4Address)
                 || !(nameServer instanceof Inet4Address)) {
-            throw new IllegalArgumentException("Virtual machines have addresses of IPv4");
+            throw new IllegalArgumentException("VMs require IPv4 addresses");
         }
         if (prefix < 1 || prefix > 30 || mtu < 576 || mtu > Packet.LARGEST) {
-            throw new IllegalArgumentException("No network has a prefix of %d and an MTU of %d".formatted(prefix, mtu));
+            throw new IllegalArgumentException("Invalid network: prefix length %d, MTU %d".formatted(prefix, mtu));
         }
         if (!card.matches("[0-9a-f]{2}(:[0-9a-f]{2}){5}")) {
-            throw new IllegalArgumentException("'%s' is no address of a network card".formatted(card));
+            throw new IllegalArgumentException("Invalid MAC address '%s'".formatted(card));
         }
         if (!hostName.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
-            throw new IllegalArgumentException("'%s' is no name of a host".formatted(hostName));
+            throw new IllegalArgumentException("Invalid host name '%s'".formatted(hostName));
         }
     }
 

@@ -89,7 +89,7 @@ public final class Overlay implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "This host reaches no virtual machine any more: {0}", e.getMessage());
+            LOG.log(Level.ERROR, "VMs are no longer reachable from this host: {0}", e.getMessage());
         }
     }
 
@@ -195,7 +195,7 @@ public final class Overlay implements AutoCloseable {
             data.readFully(packet, 0, length);
             ByteBuffer whole = ByteBuffer.wrap(packet, 0, length);
             if (!Packet.whole(whole)) {
-                throw new IOException("A node sends what is no packet");
+                throw new IOException("A node sent an invalid packet");
             }
             Overlay here = current.get();
             if (here != null) {

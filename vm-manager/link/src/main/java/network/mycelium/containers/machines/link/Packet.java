@@ -32,7 +32,7 @@ final class Packet {
             return InetAddress.getByAddress(
                     ByteBuffer.allocate(4).putInt(number).array());
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("Four bytes are an address", e);
+            throw new IllegalStateException("An IPv4 address has four bytes", e);
         }
     }
 

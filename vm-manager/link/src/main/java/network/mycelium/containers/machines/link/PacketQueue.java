@@ -63,7 +63,7 @@ final class PacketQueue implements Runnable, AutoCloseable {
                     taken.reset();
                 }
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "No packets reach {0} now: {1}", node, e.getMessage());
+                LOG.log(Level.DEBUG, "Cannot send packets to {0}: {1}", node, e.getMessage());
                 forget();
             }
         }

@@ -83,7 +83,7 @@ public final class Tun implements AutoCloseable {
     /// @throws IOException in one line for people, if this process may not, or the name is in use
     public static Tun open(String name) throws IOException {
         if (!name.matches("[a-z0-9-]{1,15}")) {
-            throw new IllegalArgumentException("'%s' is no name of an interface".formatted(name));
+            throw new IllegalArgumentException("Invalid interface name '%s'".formatted(name));
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
@@ -97,20 +97,20 @@ public final class Tun implements AutoCloseable {
                 return new Tun(name, device, check(state, (int) EVENT.invokeExact(state, 0, EVENT_FLAGS), name));
             } catch (IOException e) {
                 int left = (int) CLOSE.invokeExact(state, device);
-                throw left == 0 ? e : new IOException("The device of %s stays open".formatted(name), e);
+                throw left == 0 ? e : new IOException("Cannot close the device of %s".formatted(name), e);
             }
         } catch (IOException | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("The system cannot be called", e);
+            throw new IllegalStateException("A system call cannot be invoked", e);
         }
     }
 
     private static int check(MemorySegment state, int result, String name) throws IOException {
         if (result < 0) {
-            throw new IOException(("The interface %s cannot be made (error %d): that takes root, or CAP_NET_ADMIN, and"
-                            + " /dev/net/tun")
-                    .formatted(name, (int) ERROR.get(state, 0L)));
+            throw new IOException(
+                    ("Cannot create the interface %s (error %d): this requires root or CAP_NET_ADMIN, and /dev/net/tun")
+                            .formatted(name, (int) ERROR.get(state, 0L)));
         }
         return result;
     }
@@ -143,7 +143,7 @@ public final class Tun implements AutoCloseable {
         } catch (IOException | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("The system cannot be called", e);
+            throw new IllegalStateException("A system call cannot be invoked", e);
         } finally {
             use.readLock().unlock();
         }
@@ -170,7 +170,7 @@ public final class Tun implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("The system cannot be called", e);
+            throw new IllegalStateException("A system call cannot be invoked", e);
         } finally {
             use.readLock().unlock();
         }
@@ -191,13 +191,13 @@ public final class Tun implements AutoCloseable {
             use.writeLock().lock();
             int failed = Math.min((int) CLOSE.invokeExact(error, device), (int) CLOSE.invokeExact(error, end));
             if (woken < 0 || failed < 0) {
-                throw new IllegalStateException("The interface %s was not closed".formatted(name));
+                throw new IllegalStateException("Cannot close the interface %s".formatted(name));
             }
             arena.close();
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("The system cannot be called", e);
+            throw new IllegalStateException("A system call cannot be invoked", e);
         } finally {
             if (use.isWriteLockedByCurrentThread()) {
                 use.writeLock().unlock();

@@ -35,7 +35,7 @@ record Names(String node) {
     /// The file name of a container's namespace.
     String namespace(String container) {
         if (!container.matches("[A-Za-z0-9][A-Za-z0-9_.-]{0,199}")) {
-            throw new IllegalArgumentException("'%s' is no container's id".formatted(container));
+            throw new IllegalArgumentException("Invalid container ID '%s'".formatted(container));
         }
         return "mycelium-%s-%s".formatted(digest(node).substring(0, 8), container);
     }
@@ -49,7 +49,7 @@ record Names(String node) {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Each Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

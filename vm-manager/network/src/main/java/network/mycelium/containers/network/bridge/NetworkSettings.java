@@ -17,11 +17,12 @@ public record NetworkSettings(String node, Subnet services, Subnet containers, b
     public NetworkSettings {
         if (services.overlaps(containers)) {
             throw new IllegalArgumentException(
-                    "Services and containers need ranges of their own, not %s and %s".formatted(services, containers));
+                    "The address ranges of services and containers must not overlap: %s and %s"
+                            .formatted(services, containers));
         }
         if (containers.prefix() > PREFIX) {
             throw new IllegalArgumentException(
-                    "Containers need a range of /%d at least, not %s".formatted(PREFIX, containers));
+                    "The address range of containers must be /%d or larger, not %s".formatted(PREFIX, containers));
         }
     }
 

@@ -221,7 +221,7 @@ public final class NodeNetwork implements AutoCloseable {
             throw new IOException(e.getCause().getMessage(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while a container got its place in the network", e);
+            throw new IOException("Interrupted while attaching a container to the network", e);
         }
     }
 

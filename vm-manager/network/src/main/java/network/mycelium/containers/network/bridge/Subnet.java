@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 public record Subnet(int first, int prefix) {
     public Subnet {
         if (prefix < 0 || prefix > Integer.SIZE || (first & ~mask(prefix)) != 0) {
-            throw new IllegalArgumentException("%s/%d is no range of addresses".formatted(text(first), prefix));
+            throw new IllegalArgumentException("Invalid address range %s/%d".formatted(text(first), prefix));
         }
     }
 
@@ -25,7 +25,8 @@ public record Subnet(int first, int prefix) {
             String address = slash < 0 ? text : text.substring(0, slash);
             return new Subnet(number(InetAddress.ofLiteral(address)) & mask(prefix), prefix);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'%s' is no range such as 10.96.0.0/16".formatted(text), e);
+            throw new IllegalArgumentException(
+                    "Invalid address range '%s': expected CIDR notation such as 10.96.0.0/16".formatted(text), e);
         }
     }
 
@@ -35,7 +36,7 @@ public record Subnet(int first, int prefix) {
 
     private static int number(InetAddress address) {
         if (!(address instanceof Inet4Address)) {
-            throw new IllegalArgumentException("%s is no IPv4 address".formatted(address.getHostAddress()));
+            throw new IllegalArgumentException("%s is not an IPv4 address".formatted(address.getHostAddress()));
         }
         return ByteBuffer.wrap(address.getAddress()).getInt();
     }
@@ -54,7 +55,7 @@ public record Subnet(int first, int prefix) {
             return InetAddress.getByAddress(
                     ByteBuffer.allocate(4).putInt(first + index).array());
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("Four bytes are an address", e);
+            throw new IllegalStateException("An IPv4 address has four bytes", e);
         }
     }
 

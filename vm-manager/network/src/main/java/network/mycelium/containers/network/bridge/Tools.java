@@ -47,7 +47,7 @@ class Tools {
             process = new ProcessBuilder(all).redirectErrorStream(true).start();
         } catch (IOException e) {
             throw new IOException(
-                    "Networks of containers need the command %s; on Debian: apt install iproute2 nftables"
+                    "Container networking requires the command %s; on Debian: apt install iproute2 nftables"
                             .formatted(command.getFirst()),
                     e);
         }
@@ -60,7 +60,7 @@ class Tools {
             if (process.waitFor() != 0) {
                 throw new IOException(
                         said.contains("not permitted") || said.contains("ermission denied")
-                                ? "This node may not make networks: it must run as root, or with CAP_NET_ADMIN and CAP_SYS_ADMIN"
+                                ? "This node cannot create networks: it must run as root, or with CAP_NET_ADMIN and CAP_SYS_ADMIN"
                                 : "%s failed: %s".formatted(command.getFirst(), said.strip()));
             }
             return said;

@@ -61,7 +61,7 @@ record UsedSubnets(List<Use> foreign, List<Use> ours) {
                 foreign.stream().filter(use -> use.range().overlaps(range)).findFirst();
         if (other.isPresent()) {
             throw new IOException(
-                    "The addresses of %s, %s, are in use on this machine: %s leads to %s. Choose another range for them"
+                    "The address range of %s, %s, is in use on this host: %s leads to %s. Choose another range"
                             .formatted(
                                     what,
                                     range,
@@ -81,6 +81,6 @@ record UsedSubnets(List<Use> foreign, List<Use> ours) {
                 return part;
             }
         }
-        throw new IOException("Other nodes on this machine have all of %s for their containers".formatted(range));
+        throw new IOException("Other nodes on this host use all of %s for their containers".formatted(range));
     }
 }

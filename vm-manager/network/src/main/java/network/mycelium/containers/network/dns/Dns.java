@@ -67,7 +67,7 @@ public final class Dns implements AutoCloseable {
         } catch (IOException e) {
             server.close();
             throw new IOException(
-                    "Names of services cannot be resolved: %s is another's".formatted(settings.address()), e);
+                    "Cannot resolve service names: %s is already in use".formatted(settings.address()), e);
         }
         Thread.ofVirtual().name("dns-udp").start(this::receive);
         Thread.ofVirtual().name("dns-tcp").start(this::accept);
@@ -100,7 +100,7 @@ public final class Dns implements AutoCloseable {
                 byte[] asked = Arrays.copyOf(buffer, packet.getLength());
                 answer(asked, packet.getAddress(), PACKET, answer -> send(answer, client));
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "A question is lost: {0}", e.getMessage());
+                LOG.log(Level.DEBUG, "Dropped a DNS query: {0}", e.getMessage());
             }
         }
     }
@@ -109,7 +109,7 @@ public final class Dns implements AutoCloseable {
         try {
             datagrams.send(new DatagramPacket(answer, answer.length, client));
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "An answer is lost: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "Dropped a DNS response: {0}", e.getMessage());
         }
     }
 
@@ -162,7 +162,7 @@ public final class Dns implements AutoCloseable {
                 Thread.ofVirtual().name("dns-client").start(() -> serve(client));
             } catch (IOException e) {
                 connections.release();
-                LOG.log(Level.DEBUG, "A connection is lost: {0}", e.getMessage());
+                LOG.log(Level.DEBUG, "A DNS connection failed: {0}", e.getMessage());
                 LockSupport.parkNanos(PAUSE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -188,7 +188,7 @@ public final class Dns implements AutoCloseable {
         } catch (EOFException e) {
             // It has no more questions.
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "A client goes away: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "A DNS client disconnected: {0}", e.getMessage());
         } finally {
             connections.release();
         }

@@ -18,7 +18,7 @@ public record DnsSettings(InetSocketAddress address, String domain, List<InetSoc
 
     public DnsSettings {
         if (!domain.matches("[a-z0-9]([a-z0-9.-]{0,100}[a-z0-9])?")) {
-            throw new IllegalArgumentException("'%s' is no domain".formatted(domain));
+            throw new IllegalArgumentException("Invalid domain '%s'".formatted(domain));
         }
         resolvers = List.copyOf(resolvers);
     }

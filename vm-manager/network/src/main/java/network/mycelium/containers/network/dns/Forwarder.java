@@ -44,10 +44,10 @@ final class Forwarder {
     /// @throws IOException if nobody answers
     private byte[] ask(byte[] packet, Way way) throws IOException {
         if (!slots.tryAcquire()) {
-            throw new IOException("More than %d names are asked for at once".formatted(MAX));
+            throw new IOException("More than %d concurrent DNS queries".formatted(MAX));
         }
         try {
-            IOException last = new IOException("This machine has no resolvers");
+            IOException last = new IOException("This host has no DNS resolvers");
             for (InetSocketAddress resolver : resolvers) {
                 try {
                     return way.ask(resolver, packet);

@@ -12,7 +12,7 @@ import java.time.Duration;
 public record EndpointSettings(String node, int connections, long buffers, Duration dialLimit, Duration datagramIdle) {
     public EndpointSettings {
         if (connections < 1 || buffers < 0 || !dialLimit.isPositive() || !datagramIdle.isPositive()) {
-            throw new IllegalArgumentException("Endpoints need connections, and time to wait for replicas");
+            throw new IllegalArgumentException("The connection limit and the timeouts of endpoints must be positive");
         }
     }
 

@@ -189,7 +189,7 @@ public final class Endpoints implements AutoCloseable {
                 try {
                     open.put(place, listener(endpoint, place));
                 } catch (IOException e) {
-                    String problem = "%s cannot be had: %s".formatted(place.address(), e.getMessage());
+                    String problem = "Cannot listen on %s: %s".formatted(place.address(), e.getMessage());
                     LOG.log(Level.WARNING, "{0}: {1}", key, problem);
                     problems.put(key, problem);
                 }

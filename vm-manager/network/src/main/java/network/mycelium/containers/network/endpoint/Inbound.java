@@ -46,7 +46,7 @@ final class Inbound {
             Open open = Open.parse(Delimited.read(ReplicaDialer.input(stream), Open.MAX));
             serve(node, open, stream);
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "A stream of {0} ends: {1}", node, e.getMessage());
+            LOG.log(Level.DEBUG, "A stream from {0} ended: {1}", node, e.getMessage());
             stream.reset();
         } finally {
             common.slots().release();
@@ -67,7 +67,7 @@ final class Inbound {
             refuse(
                     stream,
                     Status.REFUSED,
-                    "%s may not be reached at port %d from there".formatted(service.key(), open.port()));
+                    "Access to %s at port %d is denied for this client".formatted(service.key(), open.port()));
             return;
         }
         Optional<Replica> replica = service.replicas().stream()
@@ -76,7 +76,7 @@ final class Inbound {
                         && each.container().isPresent())
                 .findFirst();
         if (replica.isEmpty()) {
-            refuse(stream, Status.UNREACHABLE, "%s is not here".formatted(open.replica()));
+            refuse(stream, Status.UNREACHABLE, "%s does not run on this node".formatted(open.replica()));
             return;
         }
         var request = new Request(port.get(), Optional.of(open.replica()), source, open.client());

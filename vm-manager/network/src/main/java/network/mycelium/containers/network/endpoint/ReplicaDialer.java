@@ -114,7 +114,7 @@ final class ReplicaDialer implements AutoCloseable {
             throw e;
         } catch (IllegalArgumentException e) {
             stream.reset();
-            throw new IOException("%s answers with what is no message".formatted(replica.node()), e);
+            throw new IOException("%s sent an invalid response".formatted(replica.node()), e);
         }
     }
 

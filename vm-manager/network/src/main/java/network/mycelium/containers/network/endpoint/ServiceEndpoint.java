@@ -143,11 +143,11 @@ final class ServiceEndpoint {
     <T> Reached<T> reach(Request request, Dial<T> dial) throws IOException {
         if (!service().access().allows(request.source())) {
             throw new Refused(
-                    "%s may not be reached from there".formatted(service().key()));
+                    "Access to %s is denied for this client".formatted(service().key()));
         }
         used = System.nanoTime();
-        IOException last = new IOException(
-                "%s has no replica that serves".formatted(service().key()));
+        IOException last =
+                new IOException("%s has no ready replica".formatted(service().key()));
         for (int round = 0; ; round++) {
             long before = changes();
             EndpointPolicy policy = service().policy();

@@ -62,7 +62,7 @@ final class TcpListener implements AutoCloseable {
             } catch (IOException e) {
                 LOG.log(
                         Level.WARNING,
-                        "A connection to {0} was not taken: {1}",
+                        "Cannot accept a connection to {0}: {1}",
                         endpoint.service().key(),
                         e.getMessage());
                 LockSupport.parkNanos(PAUSE);
@@ -86,7 +86,7 @@ final class TcpListener implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(
                     Level.DEBUG,
-                    "A connection to {0} ends: {1}",
+                    "A connection to {0} ended: {1}",
                     endpoint.service().key(),
                     e.getMessage());
             new ChannelEnd(channel).reset();

@@ -61,7 +61,7 @@ final class UdpListener implements AutoCloseable {
                     client.queue.offer(Arrays.copyOf(buffer, packet.getLength()));
                 }
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "A datagram to {0} is lost: {1}", address, e.getMessage());
+                LOG.log(Level.DEBUG, "Dropped a datagram to {0}: {1}", address, e.getMessage());
             }
         }
     }
@@ -94,7 +94,7 @@ final class UdpListener implements AutoCloseable {
                 }
             });
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Datagrams of {0} are lost: {1}", client.address, e.getMessage());
+            LOG.log(Level.DEBUG, "Dropped datagrams of {0}: {1}", client.address, e.getMessage());
         } finally {
             clients.remove(client.address);
             common.slots().release();
@@ -130,7 +130,7 @@ final class UdpListener implements AutoCloseable {
 
         @Override
         public void close() {
-            queue.end(new EOFException("The service ends"));
+            queue.end(new EOFException("The service is stopping"));
         }
 
         @Override

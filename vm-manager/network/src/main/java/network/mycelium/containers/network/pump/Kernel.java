@@ -123,7 +123,7 @@ final class Kernel implements AutoCloseable {
                 return false;
             }
         } catch (Throwable e) {
-            throw new IllegalStateException("A socket's address cannot be asked for", e);
+            throw new IllegalStateException("Cannot read the address of a socket", e);
         }
         int port = (memory.get(ValueLayout.JAVA_BYTE, 2) & 0xff) << 8 | memory.get(ValueLayout.JAVA_BYTE, 3) & 0xff;
         byte[] bytes = address.getAddress().getAddress();

@@ -45,10 +45,10 @@ final class Splicing implements AutoCloseable {
             return threads.submit(() -> splice(from, to)).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while bytes moved", e);
+            throw new IOException("Interrupted while forwarding data", e);
         } catch (ExecutionException e) {
             throw new IOException(
-                    "The connection ends: %s".formatted(e.getCause().getMessage()), e);
+                    "The connection ended: %s".formatted(e.getCause().getMessage()), e);
         } finally {
             free.release();
         }
@@ -61,7 +61,7 @@ final class Splicing implements AutoCloseable {
             kernel.close(pipe[1]);
             ready = true;
         } catch (IOException | LinkageError e) {
-            LOG.log(Level.INFO, "Connections are copied, for this system moves no bytes by itself", e);
+            LOG.log(Level.INFO, "splice is not available on this system; connections are proxied by copying", e);
         }
     }
 

@@ -27,12 +27,12 @@ public final class StreamDatagrams implements Datagrams {
             return null;
         }
         if (first < 0) {
-            throw new EOFException("The other node has no more datagrams");
+            throw new EOFException("The other node closed the datagram stream");
         }
         fill(length, first);
         int size = (length[0] & 0xff) << Byte.SIZE | length[1] & 0xff;
         if (size > MAX) {
-            throw new IOException("A datagram of %d bytes, at most %d fit into one".formatted(size, MAX));
+            throw new IOException("A datagram of %d bytes exceeds the limit of %d".formatted(size, MAX));
         }
         byte[] datagram = new byte[size];
         fill(datagram, 0);
@@ -43,7 +43,7 @@ public final class StreamDatagrams implements Datagrams {
         for (int have = from; have < buffer.length; ) {
             int n = stream.read(buffer, have, buffer.length - have);
             if (n < 0) {
-                throw new EOFException("A datagram is cut off");
+                throw new EOFException("Truncated datagram");
             }
             have += n;
         }

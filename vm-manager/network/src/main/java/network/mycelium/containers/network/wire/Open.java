@@ -27,7 +27,7 @@ public record Open(
 
     public Open {
         if (port < 1 || port > 0xffff) {
-            throw new IllegalArgumentException("There is no port " + port);
+            throw new IllegalArgumentException("Invalid port " + port);
         }
     }
 
@@ -69,13 +69,13 @@ public record Open(
             }
         }
         if (port > 0xffff || clientPort > 0xffff) {
-            throw new IllegalArgumentException("There is no port " + Math.max(port, clientPort));
+            throw new IllegalArgumentException("Invalid port " + Math.max(port, clientPort));
         }
         try {
             var address = new InetSocketAddress(InetAddress.getByAddress(client), (int) clientPort);
             return new Open(service, replica, (int) port, datagrams, source, machine, address);
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("A client's address has %d bytes".formatted(client.length), e);
+            throw new IllegalArgumentException("Invalid client address of %d bytes".formatted(client.length), e);
         }
     }
 }

@@ -35,7 +35,7 @@ public record Opened(Status status, String reason) {
             }
         }
         if (status < 0 || status >= Status.values().length) {
-            throw new IllegalArgumentException("There is no status " + status);
+            throw new IllegalArgumentException("Unknown status " + status);
         }
         return new Opened(Status.values()[status], reason);
     }

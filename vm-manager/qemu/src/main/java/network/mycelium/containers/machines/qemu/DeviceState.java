@@ -46,15 +46,14 @@ final class DeviceState {
         try (SocketChannel channel = Limit.of(QemuProcess.QUICK, server, server::accept)) {
             return Limit.of(QemuProcess.QUICK, channel, () -> read(Channels.newInputStream(channel)));
         } catch (IOException e) {
-            throw new IOException(
-                    qemuProcess.name() + ": the state of its devices cannot be had: " + qemuProcess.reason(e), e);
+            throw new IOException(qemuProcess.name() + ": cannot save the device state: " + qemuProcess.reason(e), e);
         }
     }
 
     private static byte[] read(InputStream in) throws IOException {
         byte[] state = in.readNBytes(LARGEST);
         if (state.length == LARGEST) {
-            throw new IOException("it has no end");
+            throw new IOException("it is too large");
         }
         return state;
     }
@@ -71,7 +70,7 @@ final class DeviceState {
                 return left;
             });
         } catch (IOException e) {
-            throw new IOException(qemuProcess.name() + ": its devices cannot be set: " + qemuProcess.reason(e), e);
+            throw new IOException(qemuProcess.name() + ": cannot load the device state: " + qemuProcess.reason(e), e);
         }
         await(qemuProcess, () -> "completed".equals(status(qemuProcess, "query-migrate")));
         Files.deleteIfExists(qemuProcess.sockets.devices());
@@ -83,7 +82,7 @@ final class DeviceState {
         while (!done.run()) {
             Object migration = status(qemuProcess, "query-migrate");
             if ("failed".equals(migration) || "cancelled".equals(migration) || System.nanoTime() > end) {
-                throw new IOException(qemuProcess.name() + ": the transfer of its devices is " + migration);
+                throw new IOException(qemuProcess.name() + ": the transfer of the device state is " + migration);
             }
             LockSupport.parkNanos(LOOK);
         }

@@ -78,11 +78,11 @@ public final class Machine implements Guest {
     long pauseAlone() throws IOException {
         try {
             if (!alone.tryAcquire(QemuProcess.QUICK.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException(name() + " stands still for somebody else; try again");
+                throw new IOException(name() + " is paused by another operation; try again");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Nobody waits for " + name() + " any more", e);
+            throw new IOException("Interrupted while waiting for " + name(), e);
         }
         boolean done = false;
         try {
@@ -163,7 +163,7 @@ public final class Machine implements Guest {
         } catch (IOException | TimeoutException | ExecutionException e) {
             // It does not listen.
             System.getLogger(Machine.class.getName())
-                    .log(System.Logger.Level.INFO, "{0} does not end by itself, and is ended", name());
+                    .log(System.Logger.Level.INFO, "{0} did not shut down and is killed", name());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

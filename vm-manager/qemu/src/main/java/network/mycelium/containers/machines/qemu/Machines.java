@@ -126,7 +126,7 @@ public final class Machines implements GuestHost {
         MachineSpec spec = description.spec();
         var sockets = new Sockets(folder.resolve(spec.name()));
         if (Files.exists(sockets.waiting())) {
-            throw new IOException("it waits for a state that nobody sends any more");
+            throw new IOException("it waits for an incoming migration that was abandoned");
         }
         Devices devices = host.devices(spec, host.boot(spec), sockets);
         Machine machine = run(new QemuProcess(description, sockets, container, devices, events(spec.name())));
@@ -156,7 +156,7 @@ public final class Machines implements GuestHost {
         var sockets = new Sockets(folder.resolve(spec.name()));
         Boot boot = host.boot(spec);
         if (runtime.containers().stream().anyMatch(other -> other.id().equals(spec.name()))) {
-            throw new IOException("There is a container or a machine " + spec.name() + " already");
+            throw new IOException("A container or VM named " + spec.name() + " already exists");
         }
         Folders.remove(sockets.folder());
         Files.createDirectories(sockets.folder());

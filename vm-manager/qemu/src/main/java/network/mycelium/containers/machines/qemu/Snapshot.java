@@ -54,7 +54,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
     /// @param goesOn if not, it stands still from then on, and its disk is not copied
     static Snapshot take(Machine machine, Path folder, boolean goesOn) throws IOException {
         if (Files.exists(folder)) {
-            throw new IOException("There is something at " + folder + " already");
+            throw new IOException("The path " + folder + " already exists");
         }
         Path unfinished = unfinished(folder);
         Folders.remove(unfinished);
@@ -100,7 +100,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
             byte[] devices = machine.devices();
             if (!machine.stoodStill(turn)) {
                 throw new IOException(
-                        machine.name() + " went on while it was kept: somebody ends it, or starts it anew");
+                        machine.name() + " resumed during the snapshot: it is being stopped or restarted");
             }
             still = new Still(disk, devices);
             return still;
@@ -132,9 +132,9 @@ public record Snapshot(Path folder, Description description, Instant taken, long
                 return new Snapshot(folder, description, Instant.parse(taken), bytes, Duration.ofMillis(pause));
             }
         } catch (IllegalArgumentException | DateTimeParseException e) {
-            throw new IOException(folder + " is no snapshot: " + e.getMessage(), e);
+            throw new IOException(folder + " is not a snapshot: " + e.getMessage(), e);
         }
-        throw new IOException(folder + " is no snapshot: it does not say of when");
+        throw new IOException(folder + " is not a snapshot: it has no timestamp");
     }
 
     private static Path unfinished(Path folder) {

@@ -51,7 +51,7 @@ final class Waiting implements Standby {
 
     Machine start(byte[] devices) throws IOException {
         if (over) {
-            throw new IOException(qemuProcess.name() + " runs already, or was given up");
+            throw new IOException(qemuProcess.name() + " is already running, or was abandoned");
         }
         DeviceState.give(qemuProcess, devices);
         // From here on it is a machine as any other: if it ends, it is started again from its disk.
@@ -72,7 +72,7 @@ final class Waiting implements Standby {
                 // The runtime removes it when the node starts anew.
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "{0} is not removed whole: {1}",
+                        "Cannot remove {0} completely: {1}",
                         qemuProcess.name(),
                         e.getMessage());
             }

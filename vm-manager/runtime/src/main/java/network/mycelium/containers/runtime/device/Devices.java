@@ -77,14 +77,14 @@ public final class Devices {
                     ? gpus.stream()
                             .filter(gpu -> one.equals(GPU + ":" + gpu.number()))
                             .findFirst()
-                            .orElseThrow(() -> new RuntimeFault("This machine has no " + one))
+                            .orElseThrow(() -> new RuntimeFault("This host has no " + one))
                             .nodes()
                     : List.of(Path.of(one));
             for (Path path : paths) {
                 try {
                     all.add(Device.at(path));
                 } catch (IOException e) {
-                    throw new RuntimeFault("The container wants the device " + path + ", which is not there", e);
+                    throw new RuntimeFault("The container requires the device " + path + ", which does not exist", e);
                 }
             }
         }
@@ -95,7 +95,7 @@ public final class Devices {
         try {
             return wanted.stream().anyMatch(one -> one.startsWith(GPU)) ? gpus() : List.of();
         } catch (IOException e) {
-            throw new RuntimeFault("The machine's GPUs cannot be read: " + e, e);
+            throw new RuntimeFault("Cannot list the GPUs of this host: " + e, e);
         }
     }
 

@@ -62,7 +62,7 @@ final class Seccomp {
                     .filter(name -> !name.isEmpty())
                     .toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("The list of calls that containers may make cannot be read", e);
+            throw new UncheckedIOException("Cannot read the seccomp profile", e);
         }
     }
 }

@@ -27,7 +27,8 @@ record User(long uid, long gid, List<Long> groups, String home) {
             gid = named(groups, parts[1]).map(line -> number(line[2])).orElseGet(() -> number(parts[1]));
         }
         if (uid < 0 || gid < 0) {
-            throw new RuntimeFault("The image knows no user or group \"" + name + "\"; give numbers as 1000:1000");
+            throw new RuntimeFault(
+                    "The image has no user or group \"" + name + "\"; use numeric IDs such as 1000:1000");
         }
         var further = new ArrayList<Long>();
         if (parts.length == 1 && known.isPresent()) {
@@ -63,7 +64,7 @@ record User(long uid, long gid, List<Long> groups, String home) {
                             .toList();
                 }
             } catch (IOException e) {
-                throw new RuntimeFault("The image's list " + list + " cannot be read: " + e.getMessage(), e);
+                throw new RuntimeFault("Cannot read " + list + " in the image: " + e.getMessage(), e);
             }
         }
         return List.of();

@@ -67,7 +67,7 @@ public final class ContainerFiles implements AutoCloseable {
                 }
             }
         } else {
-            throw new FileSystemException(target.toString(), null, "neither a file nor a folder");
+            throw new FileSystemException(target.toString(), null, "neither a file nor a directory");
         }
         Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(from.path()));
     }
@@ -84,7 +84,7 @@ public final class ContainerFiles implements AutoCloseable {
             try (InRoot made = InRoot.of(target.getParent());
                     InRoot folder = made.child(target.getFileName().toString())) {
                 if (folder == null) {
-                    throw new FileSystemException(target.toString(), null, "became a link meanwhile");
+                    throw new FileSystemException(target.toString(), null, "was replaced by a link during the copy");
                 }
                 for (Path entry : entries(source)) {
                     copy(entry, folder.path().resolve(entry.getFileName()));
@@ -99,7 +99,7 @@ public final class ContainerFiles implements AutoCloseable {
             }
             Files.setAttribute(target, "unix:mode", Files.getAttribute(source, "unix:mode"), LinkOption.NOFOLLOW_LINKS);
         } else {
-            throw new FileSystemException(source.toString(), null, "neither a file nor a folder");
+            throw new FileSystemException(source.toString(), null, "neither a file nor a directory");
         }
     }
 

@@ -58,23 +58,24 @@ public record ContainerSpec(
         labels = Map.copyOf(labels);
         if (layers.isEmpty() || layers.size() > MOST_LAYERS) {
             throw new IllegalArgumentException(
-                    id + " has " + layers.size() + " layers; 1 to " + MOST_LAYERS + " can be");
+                    id + " has " + layers.size() + " layers; expected 1 to " + MOST_LAYERS + " layers");
         }
         if (command.isEmpty() || command.getFirst().isEmpty()) {
-            throw new IllegalArgumentException(id + " has no command, neither from its image nor of its own");
+            throw new IllegalArgumentException(
+                    id + " has no command: neither its image nor its specification sets one");
         }
         if (environment.keySet().stream().anyMatch(name -> name.isEmpty() || name.contains("="))) {
             throw new IllegalArgumentException(id + " has a variable whose name is empty or contains \"=\"");
         }
         if (stopTimeout.isNegative()) {
-            throw new IllegalArgumentException(id + " has a negative time to stop in");
+            throw new IllegalArgumentException(id + " has a negative stop grace period");
         }
     }
 
     private static void checkLabel(String what, String text) {
         if (!LABEL.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "A container's %s has 1 to 63 small letters, digits and hyphens, and \"%s\" has not"
+                    "A container's %s must have 1 to 63 lowercase letters, digits and hyphens, not \"%s\""
                             .formatted(what, text));
         }
     }

@@ -32,11 +32,11 @@ public record Health(
 
     public Health {
         if (interval.isNegative() || interval.isZero() || timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("A health check needs an interval and a time-out above 0");
+            throw new IllegalArgumentException("A health check requires an interval and a timeout above 0");
         }
         if (startPeriod.isNegative() || failures < 1 || successes < 1) {
             throw new IllegalArgumentException(
-                    "A health check counts to 1 at least, and its start period is not negative");
+                    "A health check requires thresholds of at least 1 and a start period that is not negative");
         }
     }
 

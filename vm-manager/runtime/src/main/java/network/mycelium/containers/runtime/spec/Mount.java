@@ -30,10 +30,10 @@ public record Mount(Path source, String target, boolean readOnly, boolean inMemo
     public Mount {
         if (!target.startsWith("/") || target.equals("/") || target.contains("/../") || target.endsWith("/..")) {
             throw new IllegalArgumentException(
-                    "A mount's target is an absolute path below / without \"..\", and " + target + " is not");
+                    "Invalid mount target " + target + ": expected an absolute path below / without \"..\"");
         }
         if (inMemory != source.toString().isEmpty()) {
-            throw new IllegalArgumentException("What is mounted at " + target + " either has a source or is in memory");
+            throw new IllegalArgumentException("The mount at " + target + " must either have a source or be in memory");
         }
     }
 }

@@ -22,7 +22,8 @@ public record Restart(When when, Duration first, Duration most, Duration steady)
 
     public Restart {
         if (first.isNegative() || most.compareTo(first) < 0 || steady.isNegative()) {
-            throw new IllegalArgumentException("Delays are not negative, and the longest is not below the first");
+            throw new IllegalArgumentException(
+                    "Restart delays must not be negative, and the maximum must not be below the first");
         }
     }
 

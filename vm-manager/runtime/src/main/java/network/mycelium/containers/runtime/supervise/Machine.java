@@ -114,7 +114,7 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
             }
             Folders.remove(state);
         } catch (IOException e) {
-            throw new RuntimeFault("What containers left in " + state + " cannot be removed: " + e.getMessage(), e);
+            throw new RuntimeFault("Cannot remove leftover container state in " + state + ": " + e.getMessage(), e);
         }
     }
 

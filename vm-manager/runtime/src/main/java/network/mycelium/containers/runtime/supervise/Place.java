@@ -27,7 +27,7 @@ public record Place(Path state, Path own, Path logs) {
 
         /// Empty if it ended by itself with 0.
         public String reason() {
-            return code == 0 ? "" : code > SIGNAL ? "signal " + (code - SIGNAL) : "it ended with " + code;
+            return code == 0 ? "" : code > SIGNAL ? "signal " + (code - SIGNAL) : "it exited with code " + code;
         }
     }
 

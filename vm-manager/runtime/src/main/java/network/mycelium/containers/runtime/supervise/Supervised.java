@@ -74,10 +74,10 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
         String fault = place.fault();
         Place.End end = place.end();
         if (fault.isEmpty() && end != null && end.code() == NOT_FOUND) {
-            return "there is no program " + machine.runc().program() + " on this machine; install runc";
+            return "the program " + machine.runc().program() + " is not on this host; install runc";
         }
         return fault.isEmpty()
-                ? place.read("supervisor.log").lines().findFirst().orElse("runc does not say why")
+                ? place.read("supervisor.log").lines().findFirst().orElse("runc reported no reason")
                 : fault;
     }
 
@@ -88,10 +88,10 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
         try {
             supervisor.onExit().get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("Nothing is computed here that could fail", e);
+            throw new IllegalStateException("Unexpected failure while waiting for a container", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RuntimeFault("Nobody waits for the end of " + spec.id() + " any more", e);
+            throw new RuntimeFault("Interrupted while waiting for " + spec.id() + " to exit", e);
         }
         Place.End end = place.end();
         if (end == null) {
@@ -118,7 +118,8 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
         }
         clear();
         if (!ends(TO_DIE)) {
-            throw new RuntimeFault(spec.id() + " does not end, even by SIGKILL: a disk or device that it uses hangs");
+            throw new RuntimeFault(
+                    spec.id() + " does not exit, even after SIGKILL: a disk or device that it uses hangs");
         }
     }
 
@@ -129,10 +130,10 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("Nothing is computed here that could fail", e);
+            throw new IllegalStateException("Unexpected failure while waiting for a container", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RuntimeFault("Interrupted while " + spec.id() + " was to end", e);
+            throw new RuntimeFault("Interrupted while stopping " + spec.id(), e);
         }
     }
 

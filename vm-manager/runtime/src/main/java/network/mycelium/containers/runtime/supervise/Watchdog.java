@@ -38,7 +38,7 @@ public final class Watchdog {
                 process = machine.supervise(WATCH, machine.containers(), Map.of());
                 heard = System.nanoTime();
             } catch (IOException e) {
-                throw new RuntimeFault("The watchdog of fences cannot be started: " + e.getMessage(), e);
+                throw new RuntimeFault("Cannot start the fencing watchdog: " + e.getMessage(), e);
             }
             // After the new one has begun: at no moment is there none.
             others.forEach(ProcessHandle::destroyForcibly);

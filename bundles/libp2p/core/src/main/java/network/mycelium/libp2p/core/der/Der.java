@@ -99,17 +99,17 @@ public final class Der {
         /// @throws IllegalArgumentException if it has not, or is cut off
         public Reader next(int tag) {
             if (end - position < 2 || (bytes[position] & 0xff) != tag) {
-                throw new IllegalArgumentException("DER without the tag %#x where it belongs".formatted(tag));
+                throw new IllegalArgumentException("Invalid DER: expected the tag %#x".formatted(tag));
             }
             int length = bytes[position + 1] & 0xff;
             int start = position + 2;
             if (length > 0x82 || length == 0x80) {
-                throw new IllegalArgumentException("DER with a length that is too long");
+                throw new IllegalArgumentException("Invalid DER: a length is too long");
             }
             if (length > 0x80) {
                 int count = length - 0x80;
                 if (end - start < count) {
-                    throw new IllegalArgumentException("DER that is cut off");
+                    throw new IllegalArgumentException("Invalid DER: truncated");
                 }
                 length = 0;
                 for (int i = 0; i < count; i++) {
@@ -117,7 +117,7 @@ public final class Der {
                 }
             }
             if (length > end - start) {
-                throw new IllegalArgumentException("DER that is cut off");
+                throw new IllegalArgumentException("Invalid DER: truncated");
             }
             position = start + length;
             return new Reader(bytes, start, position);
@@ -128,7 +128,7 @@ public final class Der {
         /// @throws IllegalArgumentException if it is cut off
         public byte[] whole() {
             if (isEmpty()) {
-                throw new IllegalArgumentException("DER that is cut off");
+                throw new IllegalArgumentException("Invalid DER: truncated");
             }
             int start = position;
             next(bytes[position] & 0xff);

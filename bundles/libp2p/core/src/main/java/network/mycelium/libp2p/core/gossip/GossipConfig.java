@@ -88,7 +88,7 @@ public record GossipConfig(
     public GossipConfig {
         if (!(0 < dLow && dLow <= d && d <= dHigh && dScore <= d && dOut < dLow && 2 * dOut <= d)) {
             throw new IllegalArgumentException(
-                    "The degrees do not fit: 0 < dLow <= d <= dHigh, dOut < dLow, 2 dOut <= d");
+                    "Invalid mesh degrees: expected 0 < dLow <= d <= dHigh, dOut < dLow, 2 dOut <= d");
         }
     }
 }

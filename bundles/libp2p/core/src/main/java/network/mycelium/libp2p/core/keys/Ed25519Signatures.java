@@ -38,7 +38,7 @@ public final class Ed25519Signatures {
         if (!Arrays.equals(signature, algorithm.sign(seed, publicKey, message))
                 || !algorithm.verify(publicKey, message, signature)
                 || algorithm.verify(publicKey, message, forged)) {
-            throw new GeneralSecurityException("its Ed25519 is not that of RFC 8032");
+            throw new GeneralSecurityException("its Ed25519 does not conform to RFC 8032");
         }
     }
 

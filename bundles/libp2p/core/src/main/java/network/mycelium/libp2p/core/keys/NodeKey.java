@@ -23,7 +23,7 @@ public final class NodeKey {
     public NodeKey(byte[] seed) {
         if (seed.length != SEED_SIZE) {
             throw new IllegalArgumentException(
-                    "An Ed25519 seed has %d bytes, not %d".formatted(SEED_SIZE, seed.length));
+                    "An Ed25519 seed must have %d bytes, not %d".formatted(SEED_SIZE, seed.length));
         }
         this.seed = seed.clone();
         this.publicKey = new PublicKey(KeyType.ED25519, point(this.seed));
@@ -59,7 +59,7 @@ public final class NodeKey {
             }
         }
         if (type != KeyType.ED25519.ordinal() || data.length < 64) {
-            throw new IllegalArgumentException("A node's key is an Ed25519 private key of 64 bytes");
+            throw new IllegalArgumentException("A node's key must be an Ed25519 private key of 64 bytes");
         }
         return new NodeKey(Arrays.copyOf(data, SEED_SIZE), Arrays.copyOfRange(data, SEED_SIZE, 64));
     }
@@ -70,7 +70,7 @@ public final class NodeKey {
     public void prove() {
         if (!proven) {
             if (!Arrays.equals(publicKey.data(), point(seed))) {
-                throw new IllegalStateException("the key is damaged: its public half does not fit the secret half");
+                throw new IllegalStateException("the key is corrupt: its public key does not match its private key");
             }
             proven = true;
         }
@@ -95,7 +95,7 @@ public final class NodeKey {
         try {
             return Arrays.copyOf(MessageDigest.getInstance("SHA-512").digest(seed), SEED_SIZE);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-512", e);
+            throw new IllegalStateException("SHA-512 is not available", e);
         }
     }
 

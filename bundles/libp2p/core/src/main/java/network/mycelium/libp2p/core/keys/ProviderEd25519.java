@@ -51,7 +51,7 @@ final class ProviderEd25519 implements Ed25519Algorithm {
         try {
             return keys.generatePrivate(new PKCS8EncodedKeySpec(encoded(PRIVATE_PREFIX, seed)));
         } catch (InvalidKeySpecException e) {
-            throw new IllegalStateException(provider.getName() + " does not take a seed of Ed25519", e);
+            throw new IllegalStateException(provider.getName() + " does not accept an Ed25519 seed", e);
         }
     }
 

@@ -77,7 +77,7 @@ public final class CipherState {
         } catch (NoSuchAlgorithmException | NoSuchPaddingException e) {
             throw new IllegalStateException("This Java has no " + aead.algorithm(), e);
         } catch (GeneralSecurityException e) {
-            throw new NoiseException("A message was changed, repeated or lost on its way", e);
+            throw new NoiseException("A message was modified, replayed or lost in transit", e);
         }
     }
 }

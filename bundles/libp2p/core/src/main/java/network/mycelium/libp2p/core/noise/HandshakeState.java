@@ -206,7 +206,7 @@ final class HandshakeState {
     private static byte[] agree(byte[] secret, byte[] point) throws NoiseException {
         byte[] shared = new byte[KEY];
         if (!X25519.calculateAgreement(secret, 0, point, 0, shared, 0)) {
-            throw new NoiseException("The other side sent a key of low order");
+            throw new NoiseException("The peer sent a key of low order");
         }
         return shared;
     }

@@ -87,7 +87,7 @@ public final class NoiseHandshake {
             try {
                 check(payload);
             } catch (IllegalArgumentException e) {
-                throw new NoiseException("The other side's identity is refused: " + e.getMessage(), e);
+                throw new NoiseException("The peer's identity is refused: " + e.getMessage(), e);
             }
         }
     }

@@ -38,7 +38,7 @@ final class Hpke {
     /// @throws IllegalArgumentException if it was not sealed for this key, info and bound bytes, or was changed
     static byte[] open(byte[] own, byte[] info, byte[] bound, byte[] sealed) {
         if (sealed.length < OVERHEAD) {
-            throw new IllegalArgumentException("what is sealed has %d bytes at least".formatted(OVERHEAD));
+            throw new IllegalArgumentException("a sealed message must have at least %d bytes".formatted(OVERHEAD));
         }
         byte[] sent = Arrays.copyOf(sealed, KEY);
         byte[] shared = shared(own, sent, sent, point(own));
@@ -54,7 +54,7 @@ final class Hpke {
     private static byte[] shared(byte[] secret, byte[] other, byte[] sent, byte[] reader) {
         byte[] agreed = new byte[KEY];
         if (!X25519.calculateAgreement(secret, 0, other, 0, agreed, 0)) {
-            throw new IllegalArgumentException("the other key is one with which nothing is secret");
+            throw new IllegalArgumentException("the peer's key has low order and is insecure");
         }
         byte[] extracted = extract(KEM, NONE, "eae_prk", agreed);
         return expand(KEM, extracted, "shared_secret", join(sent, reader), HASH);
@@ -93,7 +93,7 @@ final class Hpke {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(join(parts));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every JDK has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is not available", e);
         }
     }
 

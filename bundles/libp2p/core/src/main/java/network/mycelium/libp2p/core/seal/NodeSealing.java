@@ -49,7 +49,7 @@ public final class NodeSealing implements Sealing {
         BigInteger y = new BigInteger(1, turned);
         BigInteger below = BigInteger.ONE.subtract(y).mod(FIELD);
         if (below.signum() == 0) {
-            throw new IllegalArgumentException("the key is one with which nothing is secret");
+            throw new IllegalArgumentException("the key has low order and is insecure");
         }
         BigInteger u = BigInteger.ONE.add(y).multiply(below.modInverse(FIELD)).mod(FIELD);
         byte[] number = reversed(u.toByteArray());

@@ -38,8 +38,7 @@ public final class Delimited {
     public static int size(InputStream in, int limit) throws IOException {
         long size = Varint.read(in);
         if (size > limit) {
-            throw new IOException(
-                    "The peer announces a message of %d bytes, at most %d are taken".formatted(size, limit));
+            throw new IOException("The peer announced a message of %d bytes; the limit is %d".formatted(size, limit));
         }
         return (int) size;
     }
@@ -50,7 +49,7 @@ public final class Delimited {
     public static byte[] body(InputStream in, int size) throws IOException {
         byte[] message = in.readNBytes(size);
         if (message.length < size) {
-            throw new EOFException("A message is cut off");
+            throw new EOFException("A message is truncated");
         }
         return message;
     }

@@ -50,7 +50,7 @@ public final class ProtoReader {
         long key = raw();
         long field = key >>> 3;
         if (field == 0 || field > 0x1fffffff) {
-            throw new IllegalArgumentException("A message has a field of number " + field);
+            throw new IllegalArgumentException("A message has the invalid field number " + field);
         }
         return (int) key;
     }
@@ -62,14 +62,14 @@ public final class ProtoReader {
             case 2 -> skip(raw());
             case GROUP -> skipGroup(key, depth + 1);
             case 5 -> skip(4);
-            default -> throw new IllegalArgumentException("A message has a field of wire type " + (key & 7));
+            default -> throw new IllegalArgumentException("A message has the unknown wire type " + (key & 7));
         }
     }
 
     /// Nothing writes groups any more, but an unknown field may be one.
     private void skipGroup(int start, int depth) {
         if (depth > MAX_DEPTH) {
-            throw new IllegalArgumentException("A message has more than %d groups in each other".formatted(MAX_DEPTH));
+            throw new IllegalArgumentException("A message has groups nested more than %d deep".formatted(MAX_DEPTH));
         }
         for (int key; (key = key()) != (start & ~7 | GROUP_END); ) {
             skipValue(key, depth);
@@ -78,7 +78,7 @@ public final class ProtoReader {
 
     private void skip(long bytes) {
         if (bytes < 0 || bytes > end - position) {
-            throw new IllegalArgumentException("A message is cut off");
+            throw new IllegalArgumentException("A message is truncated");
         }
         position += (int) bytes;
     }
@@ -87,7 +87,7 @@ public final class ProtoReader {
         long value = 0;
         for (int shift = 0; shift < 70; shift += 7) {
             if (position == end) {
-                throw new IllegalArgumentException("A message is cut off");
+                throw new IllegalArgumentException("A message is truncated");
             }
             byte b = buffer[position++];
             value |= (long) (b & 0x7f) << shift;
@@ -95,13 +95,13 @@ public final class ProtoReader {
                 return value;
             }
         }
-        throw new IllegalArgumentException("A message has a number of more than ten bytes");
+        throw new IllegalArgumentException("A message has a varint of more than ten bytes");
     }
 
     private void need(int type) {
         if (wireType != type) {
             throw new IllegalArgumentException(
-                    "A message has a field of wire type %d where %d belongs".formatted(wireType, type));
+                    "A message has a field of wire type %d; expected %d".formatted(wireType, type));
         }
     }
 
@@ -166,7 +166,7 @@ public final class ProtoReader {
         byte[] bytes = bytes();
         var text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf('\ufffd') >= 0 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
-            throw new IllegalArgumentException("A message has a text that is no UTF-8");
+            throw new IllegalArgumentException("A message has a string that is not UTF-8");
         }
         return text;
     }

@@ -28,8 +28,8 @@ class NodeKeyTest {
             NodeKey read = NodeKey.parse(damaged);
             assertThatThrownBy(() -> read.sign(new byte[1]))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("damaged");
-            assertThatThrownBy(read::prove).hasMessageContaining("damaged");
+                    .hasMessageContaining("corrupt");
+            assertThatThrownBy(read::prove).hasMessageContaining("corrupt");
         }
     }
 }

@@ -84,7 +84,8 @@ public final class Multistream {
     private static void expectHeader(Wire wire) throws IOException {
         String header = receive(wire);
         if (!header.equals(HEADER)) {
-            throw new Libp2pException(Kind.INVALID, "The peer does not speak " + HEADER + " but \"" + header + '"');
+            throw new Libp2pException(
+                    Kind.INVALID, "The peer does not support " + HEADER + "; it sent \"" + header + '"');
         }
     }
 

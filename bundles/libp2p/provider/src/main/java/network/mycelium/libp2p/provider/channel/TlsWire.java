@@ -99,7 +99,7 @@ public final class TlsWire implements SecureWire {
                     remote,
                     agreed.isEmpty() || agreed.equals(NO_MUXER) ? Optional.empty() : Optional.of(agreed));
         } catch (IllegalArgumentException e) {
-            throw new Libp2pException(Kind.INVALID, "The other side's identity is refused: " + e.getMessage(), e);
+            throw new Libp2pException(Kind.INVALID, "The peer's identity is refused: " + e.getMessage(), e);
         } catch (SSLException e) {
             throw new Libp2pException(Kind.INVALID, "TLS failed: " + e.getMessage(), e);
         }

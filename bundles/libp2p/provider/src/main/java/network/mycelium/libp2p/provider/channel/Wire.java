@@ -24,7 +24,7 @@ public interface Wire extends Closeable {
         while (done < length) {
             int n = read(buffer, offset + done, length - done);
             if (n < 0) {
-                throw new EOFException("The other side closed");
+                throw new EOFException("The peer closed the connection");
             }
             done += n;
         }

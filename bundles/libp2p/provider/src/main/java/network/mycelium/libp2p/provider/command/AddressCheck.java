@@ -24,7 +24,7 @@ record AddressCheck(Duration limit) {
     long millis(Multiaddr address) throws IOException {
         if (!address.isTcp()) {
             throw new IllegalArgumentException(
-                    "%s cannot be tried: it takes an address such as /ip4/10.0.0.7/tcp/4001.".formatted(address));
+                    "%s cannot be tested: expected an address such as /ip4/10.0.0.7/tcp/4001.".formatted(address));
         }
         long began = System.nanoTime();
         try (RawWire wire = Tcp.dial(address, limit)) {
@@ -32,12 +32,13 @@ record AddressCheck(Duration limit) {
             return (System.nanoTime() - began) / 1_000_000;
         } catch (ConnectException e) {
             throw new IOException(
-                    "%s refuses connections: its host is there, and no node listens at that port, or a firewall rejects it."
+                    ("%s refuses connections: the host is up, but no node listens on that port, or a firewall"
+                                    + " rejects them.")
                             .formatted(address),
                     e);
         } catch (SocketTimeoutException e) {
             throw new IOException(
-                    "%s does not answer within %d s: a firewall drops what comes, or its host is away."
+                    "%s does not answer within %d s: a firewall drops the packets, or the host is down."
                             .formatted(address, limit.toSeconds()),
                     e);
         }
@@ -48,7 +49,8 @@ record AddressCheck(Duration limit) {
         try {
             Multistream.select(wire, SECURITIES);
         } catch (IOException e) {
-            throw new IOException("Something listens at %s, but no node: %s".formatted(address, e.getMessage()), e);
+            throw new IOException(
+                    "Something listens at %s, but it is not a node: %s".formatted(address, e.getMessage()), e);
         } finally {
             end.interrupt();
         }

@@ -77,7 +77,7 @@ public final class ListenCheck implements HealthCheck {
         }
         if (bound.isEmpty() && problems.isEmpty()) {
             problems.add(new Problem(
-                    "the node listens on no address, so nobody can connect to it",
+                    "the node listens on no address, so no peer can connect to it",
                     "set one: `node config %s listen=/ip4/0.0.0.0/tcp/0`; `node log --level ERROR` names the reason"
                             .formatted(PID)));
         }
@@ -91,7 +91,8 @@ public final class ListenCheck implements HealthCheck {
                 "",
                 List.of(new Problem(
                         "this node is not on the network" + (why.isEmpty() ? "" : ": " + why),
-                        "put the right file back in %s (without its key this node is another one), then `node restart`; `node log --level ERROR` tells more"
+                        ("restore the file in %s (without its key this node has a different identity), then run `node"
+                                        + " restart`; see `node log --level ERROR`")
                                 .formatted(home.resolve("state")))));
     }
 
@@ -100,7 +101,7 @@ public final class ListenCheck implements HealthCheck {
             Multiaddr.parse(wanted);
         } catch (IllegalArgumentException e) {
             return java.util.Optional.of(new Problem(
-                    "the node shall listen on %s, which is no address: %s".formatted(wanted, e.getMessage()),
+                    "the listen address %s is invalid: %s".formatted(wanted, e.getMessage()),
                     "correct it: `node config %s listen=/ip4/0.0.0.0/tcp/0`".formatted(PID)));
         }
         Matcher port = PORT.matcher(wanted);

@@ -75,8 +75,11 @@ public final class Admissions {
         try {
             admission.admit(connection);
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.WARNING, "an admission failed, so it refuses " + connection.peer() + ": " + admission, e);
-            throw new Libp2pException(Kind.REFUSED, "An admission failed: " + e, e);
+            LOG.log(
+                    Level.WARNING,
+                    "an admission check failed, so it refuses " + connection.peer() + ": " + admission,
+                    e);
+            throw new Libp2pException(Kind.REFUSED, "An admission check failed: " + e, e);
         }
     }
 

@@ -59,7 +59,7 @@ final class Upgrader implements AutoCloseable {
     private Libp2pException tooLate(IOException cause) {
         return new Libp2pException(
                 Kind.UNREACHABLE,
-                "The handshake was not done within %d s"
+                "The handshake timed out after %d s"
                         .formatted(settings.handshake().toSeconds()),
                 cause);
     }
@@ -71,7 +71,7 @@ final class Upgrader implements AutoCloseable {
                 if (outbound) {
                     Multistream.select(secure, MUXERS);
                 } else if (Multistream.answer(secure, MUXERS::contains).isEmpty()) {
-                    throw new Libp2pException(Kind.INVALID, "The peer left without a muxer");
+                    throw new Libp2pException(Kind.INVALID, "The peer disconnected before a muxer was negotiated");
                 }
             }
             return secure;
@@ -85,7 +85,8 @@ final class Upgrader implements AutoCloseable {
         String agreed;
         if (!outbound) {
             agreed = Multistream.answer(wire, securities::contains)
-                    .orElseThrow(() -> new Libp2pException(Kind.INVALID, "The peer left without a security protocol"));
+                    .orElseThrow(() -> new Libp2pException(
+                            Kind.INVALID, "The peer disconnected before a security protocol was negotiated"));
         } else if (speaksNoise(expected)) {
             return again(wire, expected);
         } else {
@@ -154,7 +155,7 @@ final class Upgrader implements AutoCloseable {
         try {
             key.prove();
         } catch (IllegalStateException e) {
-            throw new IOException("This node cannot say who it is: " + e.getMessage(), e);
+            throw new IOException("This node cannot prove its identity: " + e.getMessage(), e);
         }
     }
 }

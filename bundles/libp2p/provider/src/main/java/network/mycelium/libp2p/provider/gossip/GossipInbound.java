@@ -69,8 +69,7 @@ final class GossipInbound {
             return false;
         }
         if (size > maxRpc) {
-            throw new IOException(
-                    "The peer announces an RPC of %d bytes, at most %d are taken".formatted(size, maxRpc));
+            throw new IOException("The peer announced an RPC of %d bytes; the limit is %d".formatted(size, maxRpc));
         }
         if (!receiver.listensTo(from)) {
             in.skipNBytes(size);
@@ -100,7 +99,7 @@ final class GossipInbound {
             }
             bytes = Arrays.copyOf(bytes, larger);
             if (in.readNBytes(bytes, done, larger - done) < larger - done) {
-                throw new IOException("An RPC is cut off");
+                throw new IOException("An RPC is truncated");
             }
         }
         return bytes;

@@ -253,7 +253,7 @@ public final class GossipService implements PubSub, AutoCloseable {
     @Override
     public Topic join(String name) {
         if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > MAX_TOPIC_BYTES) {
-            throw new IllegalArgumentException("A topic's name has 1 to " + MAX_TOPIC_BYTES + " bytes");
+            throw new IllegalArgumentException("A topic name must have 1 to " + MAX_TOPIC_BYTES + " bytes");
         }
         var joined = new JoinedTopic[1];
         route(() -> {
@@ -279,7 +279,7 @@ public final class GossipService implements PubSub, AutoCloseable {
     void publish(JoinedTopic topic, byte[] data) {
         if (data.length > config.maxMessage()) {
             throw new IllegalArgumentException(
-                    "A message of %d bytes; the largest has %d".formatted(data.length, config.maxMessage()));
+                    "A message of %d bytes exceeds the limit of %d".formatted(data.length, config.maxMessage()));
         }
         byte[] seqno =
                 ByteBuffer.allocate(8).putLong(sequence.incrementAndGet()).array();

@@ -68,7 +68,7 @@ final class PeerExchange {
             host.connect(id, signed.addresses());
             book.certified(signed, other.signedRecord());
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "a peer that another one told of is not met", e);
+            LOG.log(Level.DEBUG, "cannot connect to a peer from peer exchange", e);
         }
     }
 }

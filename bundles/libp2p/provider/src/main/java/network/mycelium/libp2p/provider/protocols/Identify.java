@@ -114,7 +114,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
         try (Stream stream = connection.open(PUSH)) {
             answer(stream);
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, () -> connection.peer() + " was not told what changed", e);
+            LOG.log(Level.DEBUG, () -> connection.peer() + " did not receive the identify push", e);
         }
     }
 
@@ -122,7 +122,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
         try (Stream stream = connection.open(PROTOCOL)) {
             learn(stream);
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, () -> connection.peer() + " did not tell what it offers", e);
+            LOG.log(Level.DEBUG, () -> connection.peer() + " did not answer the identify request", e);
             return;
         }
         // A change between this side's answer and this moment was not pushed, for the peer was not known to want it.

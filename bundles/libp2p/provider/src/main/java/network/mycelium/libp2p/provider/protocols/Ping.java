@@ -31,7 +31,7 @@ public final class Ping {
         long start = System.nanoTime();
         stream.write(sent, 0, SIZE);
         if (!Arrays.equals(sent, stream.input().readNBytes(SIZE))) {
-            throw new Libp2pException(Kind.INVALID, "The peer answered a ping with other bytes");
+            throw new Libp2pException(Kind.INVALID, "The peer answered a ping with a different payload");
         }
         return Duration.ofNanos(System.nanoTime() - start);
     }

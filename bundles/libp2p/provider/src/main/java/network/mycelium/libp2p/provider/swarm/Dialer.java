@@ -186,7 +186,8 @@ final class Dialer {
         if (ranked.isEmpty()) {
             throw new Libp2pException(
                     Kind.UNREACHABLE,
-                    "No address of %s can be dialled: %d known, %d of them wait after a failure; only TCP is dialled"
+                    ("No address of %s can be dialled: %d known, %d of them in backoff after a failure; only TCP"
+                                    + " is dialled")
                             .formatted(peer, given.size() + known.size(), unusable));
         }
         return ranked;

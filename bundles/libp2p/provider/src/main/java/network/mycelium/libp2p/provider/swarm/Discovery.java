@@ -41,7 +41,7 @@ final class Discovery implements PeerDiscovery {
                     dials.connect(peer, addresses);
                     LOG.log(Level.INFO, "found {0}", peer);
                 } catch (IOException e) {
-                    LOG.log(Level.DEBUG, "{0} was found and not reached: {1}", peer, e.getMessage());
+                    LOG.log(Level.DEBUG, "{0} was discovered but is unreachable: {1}", peer, e.getMessage());
                 } finally {
                     places.release();
                 }

@@ -99,13 +99,13 @@ final class Listener implements AutoCloseable {
             SwarmConnection ready = manager.establish(wire, false, Optional.empty());
             connection = ready;
             if (!manager.inbound().established(wire)) {
-                throw new Libp2pException(Libp2pException.Kind.LIMIT, "it gave way to another");
+                throw new Libp2pException(Libp2pException.Kind.LIMIT, "it was dropped for another connection");
             }
             // On a thread of its own, for this one's stack is as large as the handshake made it.
             Thread.startVirtualThread(() -> manager.serve(ready));
             runs = true;
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "a connection to " + address() + " did not come about", e);
+            LOG.log(Level.DEBUG, "a connection to " + address() + " could not be established", e);
         } finally {
             if (!runs) {
                 if (connection != null) {

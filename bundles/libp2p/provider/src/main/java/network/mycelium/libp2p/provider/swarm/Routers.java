@@ -88,7 +88,7 @@ public final class Routers implements ContentRouting {
             if (answers == 0) {
                 throw new Libp2pException(
                         Kind.UNREACHABLE,
-                        "None of %d ways to find content worked; load a component that has one"
+                        "None of %d content routers succeeded; load a component that provides one"
                                 .formatted(threads.size()));
             }
         }
@@ -132,7 +132,7 @@ public final class Routers implements ContentRouting {
     @Override
     public void provide(Cid content) throws IOException {
         try (var round = new Round<>(List.copyOf(ofContent), router -> router.provide(content))) {
-            round.await("told of content");
+            round.await("announced content");
         }
     }
 
@@ -147,7 +147,7 @@ public final class Routers implements ContentRouting {
             }
         };
         try (var round = new Round<>(List.copyOf(ofContent), router -> router.findProviders(content, once))) {
-            round.await("looked for content");
+            round.await("looked up content");
         }
     }
 }

@@ -136,7 +136,7 @@ public final class Swarm implements Host, AutoCloseable {
     public Connection connect(Multiaddr address) throws IOException {
         if (address.peer().isPresent() && !address.isTcp()) {
             throw new Libp2pException(
-                    Kind.UNREACHABLE, "%s cannot be dialled: this node dials plain TCP alone".formatted(address));
+                    Kind.UNREACHABLE, "%s cannot be dialled: this node dials only plain TCP".formatted(address));
         }
         return Host.super.connect(address);
     }

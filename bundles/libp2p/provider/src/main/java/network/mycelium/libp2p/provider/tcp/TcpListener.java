@@ -51,7 +51,7 @@ public final class TcpListener implements Closeable {
                 server.bind(new InetSocketAddress(at, before), BACKLOG);
                 return;
             } catch (BindException e) {
-                LOG.log(Level.INFO, "port {0} is somebody else''s now; another one is taken", before);
+                LOG.log(Level.INFO, "port {0} is in use; listening on another port", before);
             }
         }
         server.bind(new InetSocketAddress(at, port), BACKLOG);
@@ -73,7 +73,7 @@ public final class TcpListener implements Closeable {
             try {
                 return new SocketWire(socket);
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "somebody left while he was let in", e);
+                LOG.log(Level.DEBUG, "a client disconnected while it was being accepted", e);
                 socket.close();
             }
         }

@@ -105,7 +105,7 @@ final class FrameWriter {
         lock.lock();
         try {
             if (length > MAX_PENDING + maxControl) {
-                throw new YamuxException("The peer asks and does not read the answers");
+                throw new YamuxException("The peer sends requests but does not read the responses");
             }
             append(type, flags, stream, value, NONE, 0, 0);
             if (writing) {

@@ -105,7 +105,7 @@ public final class YamuxSession implements Closeable {
         int id = nextId.getAndAdd(2);
         if (id < 0) {
             giveBackStream();
-            throw new Libp2pException(Kind.LIMIT, "All stream numbers of a connection are used up");
+            throw new Libp2pException(Kind.LIMIT, "All stream IDs of a connection are used up");
         }
         var stream = new YamuxStream(this, id, scope, Frame.SYN);
         streams.put(id, stream);
@@ -282,7 +282,7 @@ public final class YamuxSession implements Closeable {
 
     private YamuxStream accept(int id) throws IOException {
         if (id <= 0 || id % 2 == (client ? 1 : 0)) {
-            throw new YamuxException("The peer opened a stream with the number " + id);
+            throw new YamuxException("The peer opened a stream with the invalid ID " + id);
         }
         try {
             if (goneAway || end != null) {

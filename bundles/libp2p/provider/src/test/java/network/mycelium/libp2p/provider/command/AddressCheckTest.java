@@ -39,7 +39,7 @@ class AddressCheckTest {
             assertThat(new AddressCheck(Duration.ofSeconds(30)).millis(closed)).isBetween(0L, 30_000L);
             answer(server, "SSH-2.0-OpenSSH\n".repeat(99).getBytes(java.nio.charset.StandardCharsets.US_ASCII));
             assertThatThrownBy(() -> new AddressCheck(Duration.ofSeconds(30)).millis(closed))
-                    .hasMessageStartingWith("Something listens at " + closed + ", but no node: ");
+                    .hasMessageStartingWith("Something listens at " + closed + ", but it is not a node: ");
             answer(server, new byte[0]);
             assertThatThrownBy(() -> new AddressCheck(Duration.ofMillis(50)).millis(closed))
                     .as("one that says nothing")

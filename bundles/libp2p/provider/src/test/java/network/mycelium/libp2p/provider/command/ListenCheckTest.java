@@ -54,7 +54,7 @@ class ListenCheckTest {
         Host host = host("/ip4/127.0.0.1/tcp/4001");
         well(listening(host, "/ip4/127.0.0.1/tcp/4001", "/ip4/0.0.0.0/tcp/0"));
         assertThat(one(listening(host, "nonsense", "/ip4/127.0.0.1/tcp/4001")).problem())
-                .contains("nonsense, which is no address");
+                .contains("nonsense is invalid");
         assertThat(one(listening(host, "/ip4/127.0.0.1/tcp/400")).problem())
                 .isEqualTo("the node does not listen on /ip4/127.0.0.1/tcp/400");
     }
@@ -70,7 +70,7 @@ class ListenCheckTest {
                 """);
         Problem problem = one(listening(null));
         assertThat(problem.problem()).isEqualTo("this node is not on the network: state/node.key is damaged");
-        assertThat(problem.remedy()).contains("put the right file back", "node restart");
+        assertThat(problem.remedy()).contains("restore the file", "node restart");
         Files.writeString(home.resolve("log/node.0.log"), """
                 {"time":"t","level":"error","logger":"network.mycelium.libp2p.provider.Libp2pNode","component":"libp2p",\
                 "thread":"main","message":"this node leaves the network, for the key is gone","exception":null}
@@ -85,8 +85,7 @@ class ListenCheckTest {
         assertThat(access.isNeededBy("network", "nosuch")).isTrue();
         assertThat(access.isNeededBy("component", "load")).isFalse();
         assertThat(access.isReady()).isFalse();
-        assertThat(access.problem())
-                .startsWith("This node is not on the network: there is no log.\nPut the right file back");
+        assertThat(access.problem()).startsWith("This node is not on the network: there is no log.\nRestore the file");
         assertThat(access.isNeededBy("p2p", "peers")).isTrue();
         assertThat(access.isNeededBy("p2p", "nosuch"))
                 .as("there is no such command")

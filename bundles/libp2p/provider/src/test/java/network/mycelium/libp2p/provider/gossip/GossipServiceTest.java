@@ -432,7 +432,7 @@ class GossipServiceTest {
         node.follow("t");
         assertThatThrownBy(() -> node.topic.publish(new byte[GossipConfig.DEFAULT.maxMessage() + 1]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the largest has");
+                .hasMessageContaining("exceeds the limit");
         assertThatThrownBy(() -> node.gossip.join("")).hasMessageContaining("1 to 1024 bytes");
     }
 }

@@ -202,7 +202,7 @@ class AdmissionTest {
             two.a.admissions().add(new Broken(new NoClassDefFoundError("gone")));
             assertThatThrownBy(two::connect)
                     .isInstanceOf(Libp2pException.class)
-                    .hasMessageContaining("An admission failed");
+                    .hasMessageContaining("An admission check failed");
             await().until(() -> two.a.limits().get("system").get("connections").used() == 0);
             assertThat(two.a.connections()).isEmpty();
         }

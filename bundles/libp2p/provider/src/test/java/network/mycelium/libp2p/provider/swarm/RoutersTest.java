@@ -114,10 +114,10 @@ class RoutersTest {
 
     @Test
     void it_fails_where_nobody_could_be_asked() {
-        assertThatThrownBy(() -> routers.provide(CONTENT)).hasMessageContaining("None of 0 ways");
+        assertThatThrownBy(() -> routers.provide(CONTENT)).hasMessageContaining("None of 0 content routers");
         routers.add(new Knowing(List.of()));
         assertThatThrownBy(() -> routers.findProviders(CONTENT, (peer, addresses) -> {}))
-                .hasMessageContaining("None of 1 ways");
+                .hasMessageContaining("None of 1 content routers");
     }
 
     @Test

@@ -34,20 +34,21 @@ enum Format {
         String name = "The image's disk " + file.getFileName();
         String other = OTHERS.get(new String(header.array(), 0, 4, StandardCharsets.ISO_8859_1));
         if (other != null) {
-            throw new IOException(name + " is a " + other + "; make it a raw or qcow2 one by `qemu-img convert`");
+            throw new IOException(name + " is a " + other + "; convert it to raw or qcow2 with `qemu-img convert`");
         }
         Format format = header.getInt(0) == MAGIC ? QCOW2 : RAW;
         if (format == QCOW2) {
             size = header.getLong(24);
             if (header.getLong(8) != 0 || header.getInt(4) > 2 && (header.getLong(72) & EXTERNAL_DATA) != 0) {
                 throw new IOException(
-                        name + " needs another file, which is not allowed; join them by `qemu-img convert`");
+                        name + " needs another file, which is not allowed; merge them with `qemu-img convert`");
             } else if (header.getInt(32) != 0) {
-                throw new IOException(name + " is encrypted, and nobody here has its key");
+                throw new IOException(name + " is encrypted, which is not supported");
             }
         }
         if (size <= 0 || size > largest) {
-            throw new IOException(name + " has " + Long.toUnsignedString(size) + " bytes; 1 to " + largest + " can be");
+            throw new IOException(
+                    name + " has " + Long.toUnsignedString(size) + " bytes; expected 1 to " + largest + " bytes");
         }
         return format;
     }

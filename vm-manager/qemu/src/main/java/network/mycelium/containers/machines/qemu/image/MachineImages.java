@@ -44,7 +44,7 @@ public record MachineImages(Path folder, Settings settings, long largest) {
         Optional<Path> initramfs = take(files, name -> name.startsWith("initr"));
         Optional<Path> arguments = take(files, name -> name.equals("arguments"));
         if (files.size() != 1) {
-            throw new IOException("An image of a machine has one disk in /disk, and this one has "
+            throw new IOException("A VM image must have one disk in /disk, but this one has "
                     + (files.isEmpty() ? "none" : String.join(", ", files.keySet())));
         }
         Path disk = files.values().iterator().next();

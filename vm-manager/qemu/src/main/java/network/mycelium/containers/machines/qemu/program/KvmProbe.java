@@ -45,7 +45,7 @@ record KvmProbe(Path folder, Settings settings) {
             Qemu translating = Qemu.of(program, said, Qemu.TRANSLATION);
             QemuSandbox.Result result = boot(translating, LONGEST, List.of());
             if (result.exitCode() != WORKS) {
-                throw new IOException("QEMU starts no machine here: " + result.lastLine());
+                throw new IOException("QEMU cannot start a VM on this host: " + result.lastLine());
             }
             return translating;
         } finally {

@@ -91,8 +91,8 @@ public record Qemu(String program, String machine, String accelerator) {
                 .map(folder -> Path.of(folder).resolve(program))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> new IOException(
-                        "There is no program " + program + " on this machine; install qemu-system-x86"));
+                .orElseThrow(() ->
+                        new IOException("The program " + program + " is not on this host; install qemu-system-x86"));
         return file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
     }
 
@@ -103,12 +103,12 @@ public record Qemu(String program, String machine, String accelerator) {
         var words = new ArrayList<>(List.of(said.split("[ .(]+")));
         int at = words.indexOf("version");
         if (at < 0 || words.size() < at + 3 || !(words.get(at + 1) + words.get(at + 2)).matches("[0-9]{2,6}")) {
-            throw new IOException(program + " does not say its version, but: " + said);
+            throw new IOException(program + " did not report its version; it printed: " + said);
         }
         int major = Integer.parseInt(words.get(at + 1));
         int minor = Integer.parseInt(words.get(at + 2));
         if (major < 7 || major == 7 && minor < 2) {
-            throw new IOException("QEMU " + major + "." + minor + " is too old; 7.2 and later run machines");
+            throw new IOException("QEMU " + major + "." + minor + " is too old; VMs require 7.2 or later");
         }
         return new Qemu(program, MACHINE + major + "." + minor, accelerator);
     }

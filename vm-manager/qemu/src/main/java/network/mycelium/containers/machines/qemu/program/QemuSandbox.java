@@ -40,7 +40,7 @@ public final class QemuSandbox {
     /// How a program ended that ran in a cell of its own.
     public record Result(int exitCode, String said) {
         public String lastLine() {
-            return said.lines().reduce((first, second) -> second).orElse("it ended with " + exitCode);
+            return said.lines().reduce((first, second) -> second).orElse("it exited with code " + exitCode);
         }
     }
 

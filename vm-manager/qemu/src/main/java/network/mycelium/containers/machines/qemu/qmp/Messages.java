@@ -29,13 +29,13 @@ final class Messages {
         try {
             return message(JsonText.parse(line));
         } catch (IllegalArgumentException e) {
-            throw new IOException("QEMU says what is no message: " + e.getMessage(), e);
+            throw new IOException("QEMU sent an invalid QMP message: " + e.getMessage(), e);
         }
     }
 
     private static Message message(Object json) {
         if (!(json instanceof Map<?, ?> object)) {
-            throw new IllegalArgumentException("it is no object");
+            throw new IllegalArgumentException("it is not an object");
         } else if (object.containsKey("QMP")) {
             return new Message.Greeting();
         } else if (object.containsKey("return")) {
@@ -45,14 +45,14 @@ final class Messages {
         } else if (object.get("event") instanceof String name) {
             return new Message.Event(name, named(object.get("data")));
         }
-        throw new IllegalArgumentException("it is neither an answer nor an event");
+        throw new IllegalArgumentException("it is neither a response nor an event");
     }
 
     private static long id(Map<?, ?> object) {
         if (object.get("id") instanceof Long id) {
             return id;
         }
-        throw new IllegalArgumentException("it answers to nothing that was asked");
+        throw new IllegalArgumentException("it matches no request");
     }
 
     /// What an object has, by its names; nothing of anything else.
@@ -67,7 +67,7 @@ final class Messages {
             if (next < 0) {
                 return null;
             } else if (line.size() == LONGEST) {
-                throw new IOException("QEMU says more than " + LONGEST + " bytes at once");
+                throw new IOException("QEMU sent a message of more than " + LONGEST + " bytes");
             }
             line.write(next);
         }

@@ -124,7 +124,7 @@ public final class Monitor implements AutoCloseable {
             throw new IOException(name + ": " + e.getCause().getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while QEMU was to answer " + name, e);
+            throw new IOException("Interrupted while waiting for QEMU to answer " + name, e);
         }
     }
 

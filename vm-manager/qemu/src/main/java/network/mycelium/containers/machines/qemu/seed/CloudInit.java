@@ -20,7 +20,7 @@ public record CloudInit(List<String> keys, String userData, String instance) {
     public CloudInit {
         keys = List.copyOf(keys);
         if (userData.length() + keys.stream().mapToInt(String::length).sum() > LONGEST) {
-            throw new IllegalArgumentException("Keys and user data have 256 KiB at most");
+            throw new IllegalArgumentException("SSH keys and user data are limited to 256 KiB");
         }
     }
 

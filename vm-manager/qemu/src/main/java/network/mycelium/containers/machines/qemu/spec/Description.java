@@ -76,9 +76,9 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
                 var spec = new MachineSpec(name, image, memory, Math.toIntExact(processors), arguments, cloudInit(map));
                 return new Description(spec, machine, accelerator);
             }
-            throw new IOException("This describes no machine: a part is missing");
+            throw new IOException("Invalid VM description: a field is missing");
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new IOException("This describes no machine: " + e.getMessage(), e);
+            throw new IOException("Invalid VM description: " + e.getMessage(), e);
         }
     }
 
@@ -97,8 +97,8 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
             throw new IOException(spec.name() + " runs with " + accelerator + ", which does not work on this node");
         }
         if (!here.makes(machine)) {
-            throw new IOException(spec.name() + " is a " + machine + ", and this node's QEMU makes a " + here.machine()
-                    + " at most; update it");
+            throw new IOException(spec.name() + " has the machine type " + machine + ", but this node's QEMU supports "
+                    + here.machine() + " at most; update QEMU");
         }
         return new Qemu(here.program(), machine, accelerator);
     }

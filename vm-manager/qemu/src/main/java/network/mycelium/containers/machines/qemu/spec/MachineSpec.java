@@ -30,18 +30,18 @@ public record MachineSpec(
     public MachineSpec {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "A machine's name has 1 to 63 small letters, digits and hyphens, and \"" + name + "\" has not");
+                    "Invalid VM name \"" + name + "\": expected 1 to 63 lowercase letters, digits and hyphens");
         }
         if (memoryBytes < LEAST_MEMORY || memoryBytes % MEBIBYTE != 0) {
             throw new IllegalArgumentException(
-                    name + " has whole MiB of memory, 32 at least, and not " + memoryBytes + " bytes");
+                    name + " requires memory in whole MiB, at least 32, not " + memoryBytes + " bytes");
         }
         if (processors < 1 || processors > MOST_PROCESSORS) {
-            throw new IllegalArgumentException(name + " has 1 to 255 processors, and not " + processors);
+            throw new IllegalArgumentException(name + " requires 1 to 255 CPUs, not " + processors);
         }
         if (arguments.length() > LONGEST_ARGUMENTS || arguments.chars().anyMatch(c -> c < ' ')) {
             throw new IllegalArgumentException(
-                    name + " gives its kernel one line of at most " + LONGEST_ARGUMENTS + " characters");
+                    name + " requires kernel arguments on one line of at most " + LONGEST_ARGUMENTS + " characters");
         }
     }
 
@@ -52,7 +52,7 @@ public record MachineSpec(
             // Locally administered, and of one machine.
             return "02:" + HexFormat.ofDelimiter(":").formatHex(digest, 0, 5);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -14,7 +14,7 @@ public record Sockets(Path folder) {
         int length = folder.resolve("monitor").toString().length();
         if (length > LONGEST) {
             throw new IllegalArgumentException(
-                    "Sockets cannot be made in " + folder + ": their paths would have more than 107 characters");
+                    "Cannot create sockets in " + folder + ": their paths would have more than 107 characters");
         }
     }
 

@@ -93,7 +93,8 @@ class MachineImagesTest {
         qcow2(0, 1, 1 << 20, 0);
         assertTrue(refusal().contains("is encrypted"));
         qcow2(0, 0, 1L << 62, 0);
-        assertEquals("The image's disk evil.img has 4611686018427387904 bytes; 1 to 67108864 can be", refusal());
+        assertEquals(
+                "The image's disk evil.img has 4611686018427387904 bytes; expected 1 to 67108864 bytes", refusal());
         // All else is wrong with it, too.
         qcow2(0, 0, 1 << 20, 0);
         assertTrue(refusal().startsWith("The image's disk evil.img cannot be read: qemu-img: "), refusal());
@@ -103,11 +104,11 @@ class MachineImagesTest {
 
     @Test
     void an_image_has_one_disk_and_no_links() throws Exception {
-        assertEquals("An image of a machine has one disk in /disk, and this one has none", refusal());
+        assertEquals("A VM image must have one disk in /disk, but this one has none", refusal());
         Files.createSymbolicLink(disk.resolve("disk.img"), Path.of("/etc/passwd"));
-        assertEquals("An image of a machine has one disk in /disk, and this one has none", refusal());
+        assertEquals("A VM image must have one disk in /disk, but this one has none", refusal());
         Files.write(disk.resolve("a.img"), new byte[1]);
         Files.write(disk.resolve("b.img"), new byte[1]);
-        assertEquals("An image of a machine has one disk in /disk, and this one has a.img, b.img", refusal());
+        assertEquals("A VM image must have one disk in /disk, but this one has a.img, b.img", refusal());
     }
 }

@@ -37,7 +37,7 @@ class QemuTest {
     void without_qemu_one_line_says_so() {
         String why = assertThrows(IOException.class, () -> Qemu.find(folder, null, "qemu-that-is-not-there"))
                 .getMessage();
-        assertEquals("There is no program qemu-that-is-not-there on this machine; install qemu-system-x86", why);
+        assertEquals("The program qemu-that-is-not-there is not on this host; install qemu-system-x86", why);
     }
 
     @Test
@@ -49,7 +49,7 @@ class QemuTest {
                 Qemu.of("qemu", "QEMU emulator version 10.1.0", "tcg").machine());
         String why = assertThrows(IOException.class, () -> Qemu.of("qemu", "QEMU emulator version 5.2.0", "tcg"))
                 .getMessage();
-        assertEquals("QEMU 5.2 is too old; 7.2 and later run machines", why);
+        assertEquals("QEMU 5.2 is too old; VMs require 7.2 or later", why);
         assertThrows(IOException.class, () -> Qemu.of("qemu", "no version", "tcg"));
     }
 }

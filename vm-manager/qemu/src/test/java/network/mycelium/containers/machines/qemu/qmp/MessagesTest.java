@@ -47,7 +47,7 @@ class MessagesTest {
             }
         });
         String why = assertThrows(IOException.class, endless::next).getMessage();
-        assertEquals("QEMU says more than 1048576 bytes at once", why);
+        assertEquals("QEMU sent a message of more than 1048576 bytes", why);
     }
 
     @Test

@@ -116,7 +116,7 @@ class MonitorTest {
         say(true, List.of(GREETING, READY, "nonsense"));
         try (Monitor monitor = connect(LONG)) {
             String why = failure(monitor, LONG);
-            assertTrue(why.startsWith("cont: QEMU says what is no message: "), why);
+            assertTrue(why.startsWith("cont: QEMU sent an invalid QMP message: "), why);
             monitor.ended().get(60, TimeUnit.SECONDS);
             assertEquals("cont: QEMU's monitor is closed", failure(monitor, LONG));
         }

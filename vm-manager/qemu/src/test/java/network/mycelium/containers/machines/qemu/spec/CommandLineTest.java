@@ -54,10 +54,10 @@ class CommandLineTest {
     @Test
     void what_cannot_be_is_refused_in_words() {
         assertEquals(
-                "A machine's name has 1 to 63 small letters, digits and hyphens, and \"../web\" has not",
+                "Invalid VM name \"../web\": expected 1 to 63 lowercase letters, digits and hyphens",
                 refusal("../web", 64 << 20, 1, ""));
-        assertEquals("web has whole MiB of memory, 32 at least, and not 1000 bytes", refusal("web", 1000, 1, ""));
-        assertEquals("web has 1 to 255 processors, and not 0", refusal("web", 64 << 20, 0, ""));
+        assertEquals("web requires memory in whole MiB, at least 32, not 1000 bytes", refusal("web", 1000, 1, ""));
+        assertEquals("web requires 1 to 255 CPUs, not 0", refusal("web", 64 << 20, 0, ""));
         assertTrue(refusal("web", 64 << 20, 1, "two\nlines").contains("one line"));
     }
 
@@ -76,14 +76,15 @@ class CommandLineTest {
         for (String bad : List.of("", "[]", "{}", "{\"name\":1}")) {
             String why = assertThrows(IOException.class, () -> Description.read(bad.getBytes(StandardCharsets.UTF_8)))
                     .getMessage();
-            assertTrue(why.startsWith("This describes no machine: "), why);
+            assertTrue(why.startsWith("Invalid VM description: "), why);
         }
     }
 
     @Test
     void a_node_takes_only_machines_that_its_qemu_makes() {
         assertEquals(
-                "web is a pc-i440fx-8.1, and this node's QEMU makes a pc-i440fx-7.2 at most; update it",
+                "web has the machine type pc-i440fx-8.1, but this node's QEMU supports pc-i440fx-7.2 at most;"
+                        + " update QEMU",
                 refusal("pc-i440fx-8.1", Qemu.TRANSLATION));
         assertTrue(refusal("pc,firmware=/etc/passwd", Qemu.TRANSLATION).contains("at most"));
         assertEquals("web runs with kvm, which does not work on this node", refusal("pc-i440fx-7.2", "kvm"));
