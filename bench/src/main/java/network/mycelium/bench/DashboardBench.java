@@ -83,7 +83,7 @@ public final class DashboardBench {
 
     private DashboardBench() {}
 
-    /// @param args a folder on the disk for the nodes' homes, `--json` or nothing
+    /// @param args a directory on the disk for the nodes' homes, `--json` or nothing
     public static void main(String[] args) throws Exception {
         var without = new Metric("memory of a node without them", "MB");
         var idle = new Metric("memory that they add, idle", "MB");

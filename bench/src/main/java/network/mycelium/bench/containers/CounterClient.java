@@ -13,7 +13,7 @@ import java.util.Random;
 /// Asks the counter of the test guest again and again on one connection, and notes how long each answer takes. Safe
 /// from any thread.
 final class CounterClient implements AutoCloseable {
-    /// Between two questions at most, by chance: so they come at any moment of an epoch.
+    /// Maximum of the random delay between two requests, so that they arrive at any point of a checkpoint interval.
     private static final int REST_MILLIS = 100;
 
     private record Answer(long askedNanos, long heardNanos) {}

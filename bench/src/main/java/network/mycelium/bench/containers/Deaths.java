@@ -11,8 +11,8 @@ import network.mycelium.testkit.hosts.ContainerNetwork;
 import network.mycelium.testkit.hosts.Requests;
 import network.mycelium.testkit.hosts.Requests.Outcome;
 
-/// What a thousand requests a second see of a service with two containers, when a node with one of them is killed, and
-/// when one stands still for two seconds.
+/// Measures a service with two containers under a thousand requests a second, when the node of one container is killed
+/// and when it is paused for two seconds.
 final class Deaths {
     private static final String SKIPPED = "node killed: last connection to it that fails";
     private static final String ELSEWHERE = "node killed: until its container serves elsewhere";
@@ -32,7 +32,7 @@ final class Deaths {
         InetSocketAddress server = network.deploy("steady", "--image", "nginx", "--replicas", "2", "--port", "80");
         freeze();
         for (int i = 0; i < deaths; i++) {
-            // A node that came back goes on with what it had, until it has heard that others took over.
+            // A restarted node keeps its old state until it learns that other nodes took over.
             await(this::isSteady);
             int victim = network.holders("steady").getLast();
             try (var requests = new Requests(network.host(0), server, "/who", 1000, Duration.ofSeconds(3))) {

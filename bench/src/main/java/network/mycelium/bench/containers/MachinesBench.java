@@ -98,7 +98,7 @@ public final class MachinesBench {
     private int awaitCopy() throws Exception {
         network.awaitVoters(3);
         await(() -> {
-            // Asking takes processors from what is measured.
+            // Polling takes CPU time from the measured processes.
             Thread.sleep(500);
             List<Integer> holders = network.holders(NAME);
             return holders.size() == 1 && isProtected(network.nodes.get(holders.getFirst()));

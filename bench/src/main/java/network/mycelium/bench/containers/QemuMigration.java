@@ -19,12 +19,12 @@ import org.json.JSONObject;
 /// QEMU's own live migration between two of its processes, by a unix socket and as fast as it can: without a disk, a
 /// network or encryption.
 ///
-/// @param guest the folder that `scripts/guest` makes
+/// @param guest the directory that `scripts/guest` creates
 /// @param arguments for its kernel
 record QemuMigration(Path guest, int mebibytes, String arguments) {
     /// Moves a fresh guest once.
     ///
-    /// @return milliseconds for which it stood still, as QEMU tells it
+    /// @return the downtime in milliseconds, as QEMU reports it
     double pause() throws Exception {
         Path folder = Files.createTempDirectory("qemu");
         String way = "unix:" + folder.resolve("way");

@@ -76,7 +76,7 @@ public final class Libp2pBench {
         return start(of, NODE_HEAP);
     }
 
-    /// With the flags of a node, but that the native heap is trimmed more often, so that its size stands still sooner.
+    /// Uses the JVM flags of a node, but trims the native heap more often, so that its size settles sooner.
     private PeerProcess start(Implementation of, String heap) throws IOException {
         Path errors = Files.createTempFile(work, "peer", ".log");
         if (!of.isOurs()) {

@@ -19,8 +19,7 @@ import network.mycelium.testkit.NodeControl.Answer;
 import org.json.JSONArray;
 import org.json.JSONObject;
 
-/// Networks of real nodes, each a process, on this machine: how long until they are made, joined, directed, loaded and
-/// mended.
+/// Measures networks of real node processes on this host: the time to create, join, schedule, load and recover.
 public final class NetworkBench {
     private static final int NODES = Integer.getInteger("nodes", 20);
     private static final int RUNS = 5;

@@ -14,10 +14,10 @@ import network.mycelium.simulation.Scenario.Step;
 /// | action | what it does |
 /// |---|---|
 /// | `crash 1,2`, `start 1,2` | power off and on |
-/// | `pause 1`, `resume 1` | the machine stands still |
+/// | `pause 1`, `resume 1` | the machine is paused |
 /// | `jump 1 10s` | its clock goes forward |
 /// | `cut 1,2 -> 3`, `cut 1,2 <-> 3` | nothing gets through in that direction, or in both |
-/// | `flap 1 <-> 2 300ms` | cut and mended in turns of that length, until `heal` |
+/// | `flap 1 <-> 2 300ms` | cut and restored in turns of that length, until `heal` |
 /// | `heal` | all links carry again |
 /// | `disk 1 full`, `sync-fails`, `slow`, `damaged`, `wiped`, `good` | what its disks do from now on |
 ///
@@ -57,7 +57,7 @@ public final class Faults {
         return this;
     }
 
-    /// Begins the scenario now; its steps are taken as time goes on.
+    /// Starts the scenario now. Its steps run as simulated time advances.
     ///
     /// @throws IllegalArgumentException if there is an action that nobody knows
     public void play(Scenario scenario) {

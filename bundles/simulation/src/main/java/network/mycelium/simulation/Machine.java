@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/// A computer on which one node runs. It crashes and starts again, stands still for a while as under a debugger or a
-/// long garbage collection, and its clock may jump. Timers and messages of a node go by way of its machine.
+/// A simulated host of one node. It can crash and restart, pause as under a debugger or a long garbage collection, and
+/// its clock can jump. All timers and messages of a node pass through its machine.
 public final class Machine {
-    /// Messages that wait while the machine stands still; more are lost, as by a full socket.
+    /// Messages that are queued while the machine is paused; more are dropped, as by a full socket.
     public static final int MAX_WAITING = 10_000;
 
     private enum State {

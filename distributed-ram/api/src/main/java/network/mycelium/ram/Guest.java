@@ -26,13 +26,13 @@ public interface Guest {
     /// @throws IOException if it does not stop in time, or has ended
     void pause() throws IOException;
 
-    /// The state of its processors and devices, without the memory. Only while it is paused.
+    /// The state of its CPUs and devices, without the memory. The guest must be paused.
     byte[] devices() throws IOException;
 
     void resume() throws IOException;
 
-    /// Whether what runs it has crashed or hangs, though nobody told it to end. Then its copy goes on. Asked after a
-    /// call has failed; it may take as long as a call.
+    /// Whether its VM process has crashed or hangs without being stopped. The guest then fails over to its standby.
+    /// Called after a call has failed; it may take as long as a call.
     default boolean hasFailed() {
         return false;
     }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/// The disk of a guest: an image, and what the guest wrote over it. Safe from any thread.
+/// The disk of a guest: an image, and what the guest wrote over it. Thread-safe.
 @ConsumerType
 public interface GuestDisk {
     /// A part of a disk, in bytes.

@@ -3,7 +3,7 @@ package network.mycelium.ram;
 import java.io.IOException;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/// Makes guests that other nodes run ready to go on here. A service of whoever runs guests; safe from any thread.
+/// Prepares standbys for the guests of other nodes. A thread-safe service of the component that runs guests.
 @ConsumerType
 public interface GuestHost {
     /// Makes the same machine, which waits for its state.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// A guest of this node, and its copy elsewhere. Safe from any thread.
+/// A guest of this node and its standby. Thread-safe.
 @ProviderType
 public interface Replica {
     String guest();
@@ -13,10 +13,12 @@ public interface Replica {
 
     Status status();
 
-    /// Ends it; the guest goes on here. What it sends is held until the backup has agreed, or is known to be gone.
+    /// Stops replication; the guest continues here. Its output is buffered until the backup has agreed or is known to
+    /// be gone.
     void stop();
 
-    /// Has the guest go on at the backup, after a pause of some milliseconds. [Replication.Owner#moved] tells when.
+    /// Migrates the guest to the backup, with a pause of some milliseconds. [Replication.Owner#moved] reports
+    /// completion.
     void migrate();
 
     /// How it goes.

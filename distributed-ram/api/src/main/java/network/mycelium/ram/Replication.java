@@ -7,20 +7,19 @@ import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Keeps guests of this node ready to go on at another member. A service; safe from any thread.
+/// Replicates guests of this node to standbys on other members. A thread-safe service.
 ///
-/// When the primary dies, the backup has its [GuestHost] run the guest. Whoever runs guests there asks for a new backup
-/// then, as for any other guest.
+/// When the primary dies, the backup's [GuestHost] runs the guest. Its new owner then requests a new backup, as for any
+/// other guest.
 @ProviderType
 public interface Replication {
-    /// Begins to replicate a guest. It goes on meanwhile; [Replica#status] tells how far it is.
+    /// Starts to replicate a guest, which keeps running. [Replica#status] reports the progress.
     ///
     /// @throws IOException in one line for people, if the guest is replicated already, or the member takes no copy
     Replica replicate(Guest guest, PeerId backup, Owner owner) throws IOException;
 
-    /// For a guest that ran on while this node's process was started anew, before anything that it sends is heard. Had
-    /// it
-    /// a copy elsewhere, it may have gone on there: it is held, and its owner hears which of the two it is.
+    /// Call this for a guest that kept running while this node's process restarted, before releasing any of its output.
+    /// If it had a standby, it may have failed over: its output is buffered, and its owner is notified of the outcome.
     ///
     /// @return false if it had no copy, and may be heard
     boolean reclaim(Guest guest, Owner owner) throws IOException;
@@ -34,23 +33,24 @@ public interface Replication {
     /// compared. Empty if there is none for this machine.
     Optional<Path> library();
 
-    /// Whoever runs a guest here, and hears what becomes of it. Must not block.
+    /// Runs a guest on this node and is notified of the outcome of its replication. Must not block.
     interface Owner {
         /// Whether the guest may run here at this moment. While it may not, its backup is not told that all is well.
         default boolean mayRun() {
             return true;
         }
 
-        /// It goes on here, and nobody has a copy any more.
+        /// The guest continues here without a standby.
         ///
         /// @param why for people
         void unprotected(String why);
 
-        /// It goes on elsewhere: the paused one here is to be ended. What it sent and what is held was never heard.
+        /// The guest has resumed elsewhere. The owner must stop the paused one here, whose buffered output was never
+        /// released.
         void moved();
 
-        /// It [has failed][Guest#hasFailed] here, and is to be ended as well. Its backup was left to go on, and may not
-        /// be able to: then the disk here is all that there is.
+        /// The guest [has failed][Guest#hasFailed] here, and the owner must stop it. The backup may fail to take over;
+        /// the disk here is then the only one left.
         default void failed() {
             moved();
         }

@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/// A machine that is ready to go on with another node's guest. One thread at a time.
+/// A VM that is ready to resume another node's guest. Not thread-safe.
 @ConsumerType
 public interface Standby extends AutoCloseable {
-    /// Its memory, as a file in memory of the right size. Whoever replicates writes into it.
+    /// Its memory, as an in-memory file of the right size. Replication writes into it.
     Path memory();
 
     /// Changes its disk.
@@ -22,17 +22,17 @@ public interface Standby extends AutoCloseable {
     /// @param devices as [Guest#devices] gave it
     Guest resume(byte[] devices) throws IOException;
 
-    /// All of the guest is here: it can go on from now on. Must not block.
+    /// The guest's state is complete, so it can resume from now on. Must not block.
     default void complete() {}
 
-    /// Whether it can still go on with the guest. One that cannot is given up, and the primary seeks another backup.
-    /// Asked often: must answer at once.
+    /// Whether it can still resume the guest. Otherwise it is discarded, and the primary seeks another backup. Called
+    /// often: must return at once.
     default boolean isReady() {
         return true;
     }
 
-    /// Whether the guest that went on here has a right to run beside the fence by which it did, which is kept so long.
-    /// Asked often: must answer at once.
+    /// Whether the resumed guest has a right to run other than the fencing lease of its failover, which is held until
+    /// then. Called often: must return at once.
     default boolean isSettled() {
         return true;
     }

@@ -1,5 +1,6 @@
-/// Distributed RAM: the whole state of a running guest is kept on another node, so that it goes on there when its own
-/// node dies. Whoever runs guests offers them as [network.mycelium.ram.Guest] and [network.mycelium.ram.GuestHost].
+/// Distributed RAM: the whole state of a running guest is replicated to another node, where it resumes when its own
+/// node dies. The component that runs guests offers them as [network.mycelium.ram.Guest] and
+/// [network.mycelium.ram.GuestHost].
 @Export
 @Version("1.3.0")
 package network.mycelium.ram;

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import network.mycelium.libp2p.multiformats.Cid;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Files by the names that follow from their bytes: kept here, fetched from whoever has them. A service; safe from any
-/// thread. Calls wait for the disk and the network; interrupt the thread to end them.
+/// Content-addressed files, stored on this node or fetched from peers. A thread-safe service. Calls block on the disk
+/// and the network; interrupt the thread to cancel them.
 @ProviderType
 public interface ContentStore {
     /// Keeps a file, pinned. It is on the disk when this returns.
     ///
-    /// @param content read to its end; whoever gave it closes it
+    /// @param content read to its end; the caller closes it
     /// @return its CID, the same as on every node
     /// @throws IOException if there is no room, or the content cannot be read
     Cid add(InputStream content) throws IOException;
@@ -22,9 +22,8 @@ public interface ContentStore {
     /// @throws IOException if there is none, or nobody has it
     InputStream open(String path) throws IOException;
 
-    /// Writes a file, or a folder with all in it, to this machine: whole, or not at all. Symbolic links that lead out
-    /// of it
-    /// are left out.
+    /// Writes a file or a directory tree to this host, completely or not at all. Symbolic links that lead out of it are
+    /// skipped.
     ///
     /// @param path as for [#open]
     /// @param target where nothing is yet

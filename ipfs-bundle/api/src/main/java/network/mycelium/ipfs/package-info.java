@@ -1,4 +1,4 @@
-/// Content by its name, whoever has it: files that a network keeps, and that IPFS tools understand.
+/// Content-addressed files that a network stores and that IPFS tools understand.
 @Export
 @Version("1.3.0")
 package network.mycelium.ipfs;

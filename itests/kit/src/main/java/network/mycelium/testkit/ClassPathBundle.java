@@ -11,7 +11,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
-/// A bundle on the class path: a jar, or a folder of classes that bnd wrote a manifest into.
+/// A bundle on the class path: a jar, or a directory of classes that bnd wrote a manifest into.
 record ClassPathBundle(Path path, Attributes headers) {
     /// @return empty if it is no bundle, or the framework itself
     static Optional<ClassPathBundle> read(Path path) throws IOException {

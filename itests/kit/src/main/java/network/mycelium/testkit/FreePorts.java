@@ -7,8 +7,8 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Ports of this machine's loopback for processes that a test starts. Nobody else gets them by chance until this is
-/// closed, for each has a socket that is bound and does not listen; who asks for one by its number may listen there.
+/// Reserves loopback ports for processes that a test starts. Each has a bound socket that does not listen, so the
+/// system does not assign it until this is closed. A process that names the port can still listen on it.
 public final class FreePorts implements AutoCloseable {
     private final List<Socket> sockets = new ArrayList<>();
 

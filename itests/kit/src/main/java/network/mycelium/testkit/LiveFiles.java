@@ -15,8 +15,8 @@ import java.util.Set;
 public final class LiveFiles {
     private LiveFiles() {}
 
-    /// @param depth how many folders down
-    /// @return the folder and all that is in it, but what has just gone
+    /// @param depth the number of directory levels
+    /// @return the directory and its content, without files that were just deleted
     public static List<Path> under(Path folder, int depth) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(folder, Set.of(), depth, new SimpleFileVisitor<>() {

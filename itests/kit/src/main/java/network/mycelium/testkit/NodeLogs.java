@@ -11,10 +11,9 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// When a test fails, keeps what its nodes wrote: in `target/nodes/CLASS.METHOD/NODE/`, before the test's
-/// temporary folder goes. JUnit finds this extension by itself where
-/// `junit.jupiter.extensions.autodetection.enabled` is true, as with the parent `sdk`; elsewhere a test says
-/// `@ExtendWith(NodeLogs.class)`.
+/// When a test fails, keeps what its nodes wrote: in `target/nodes/CLASS.METHOD/NODE/`, before the test's temporary
+/// directory goes. JUnit finds this extension by itself where `junit.jupiter.extensions.autodetection.enabled` is true,
+/// as with the parent `sdk`; elsewhere a test says `@ExtendWith(NodeLogs.class)`.
 public final class NodeLogs implements BeforeAllCallback, AfterTestExecutionCallback {
     /// Output of each node's last process, by its home; of the test class that runs.
     private static final Map<Path, Path> NODES = new ConcurrentHashMap<>();

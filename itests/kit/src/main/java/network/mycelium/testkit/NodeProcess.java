@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 
 /// A node as a process of its own, started and spoken to by the `mycelium` script of the distribution.
 public final class NodeProcess implements AutoCloseable {
-    /// For a process to start or to end on a machine that does little else than to stand still.
+    /// The timeout for a process to start or exit on a heavily overloaded host.
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /// What a command answered.
@@ -96,7 +96,7 @@ public final class NodeProcess implements AutoCloseable {
     /// @throws IOException with what it printed, if it fails
     public String jcmd(String command) throws IOException, InterruptedException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        // It gives up after ten seconds otherwise, and the node may stand still for as long.
+        // The default is ten seconds, and the node may be paused for that long.
         String patience = "-J-Dsun.tools.attach.attachTimeout=" + TestNetwork.SOON.toMillis();
         Process tool = new ProcessBuilder(jcmd.toString(), patience, Long.toString(pid()), command)
                 .redirectErrorStream(true)

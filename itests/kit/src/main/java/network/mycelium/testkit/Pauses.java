@@ -3,9 +3,9 @@ package network.mycelium.testkit;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/// How long this machine stood still while a test measured something.
+/// How long this host was paused while a test measured something.
 ///
-/// @deprecated Assert on counts, or hand in a clock: a test that asserts on speed fails by chance.
+/// @deprecated Assert on counts, or inject a clock: a test that asserts on speed is flaky.
 @Deprecated
 public final class Pauses implements AutoCloseable {
     private static final long TICK = Duration.ofMillis(10).toNanos();

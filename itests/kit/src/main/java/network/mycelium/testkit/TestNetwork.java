@@ -28,7 +28,7 @@ import org.json.JSONObject;
 /// A network of real nodes, each a process, and what tests do with one: make it, publish for it, direct it, look
 /// at it.
 public final class TestNetwork implements AutoCloseable {
-    /// What comes in a moment has come by then, also on a busy machine that stands still now and then.
+    /// The timeout for quick events, long enough for a busy host that pauses at times.
     public static final Duration SOON = Duration.ofSeconds(90);
     /// Nodes that boot at the same time.
     private static final int MOST_AT_ONCE = 4;
@@ -62,7 +62,7 @@ public final class TestNetwork implements AutoCloseable {
                 .set("network.mycelium.fencing", "term.seconds = 9");
     }
 
-    /// Independent of [Patience], for the benchmarks run without JUnit.
+    /// Independent of [network.mycelium.testkit.Patience], because the benchmarks run without JUnit.
     private static ConditionFactory soon(String what) {
         return await(what).pollDelay(Duration.ZERO).atMost(SOON).ignoreExceptionsMatching(Patience::isNotThereYet);
     }

@@ -26,7 +26,7 @@ import org.osgi.service.resolver.ResolutionException;
 public final class CoreBundles {
     private CoreBundles() {}
 
-    /// @param args `core.bndrun`, and the folder with `core/` and `lib/`
+    /// @param args `core.bndrun`, and the directory with `core/` and `lib/`
     public static void main(String[] args) throws Exception {
         List<String> problems = check(Path.of(args[0]), Path.of(args[1]));
         problems.forEach(problem -> System.err.println("[ERROR] " + problem));

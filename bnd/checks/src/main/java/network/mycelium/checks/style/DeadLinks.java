@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a page links to within the checkout is there: the file or folder, and the heading.
+/// Every link to a file, directory or heading of the checkout must resolve.
 record DeadLinks() implements Rule {
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
     private static final Pattern IMAGE = Pattern.compile(".*\\.(png|jpg|webp)");
@@ -23,7 +23,7 @@ record DeadLinks() implements Rule {
 
     @Override
     public List<Problem> check(List<SourceFile> files) {
-        // A folder has no headings.
+        // A directory has no headings.
         Map<String, Set<String>> there = new HashMap<>();
         for (SourceFile file : files) {
             for (Path folder = Path.of(file.path()).getParent(); folder != null; folder = folder.getParent()) {

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 ///
 /// @param files which it is about
 /// @param breaks whether a line of a file breaks it
-record LineRule(String name, Predicate<SourceFile> files, BiPredicate<SourceFile, String> breaks, String mend)
+record LineRule(String name, Predicate<SourceFile> files, BiPredicate<SourceFile, String> breaks, String fix)
         implements Rule {
     @Override
     public List<Problem> check(List<SourceFile> all) {
@@ -20,7 +20,7 @@ record LineRule(String name, Predicate<SourceFile> files, BiPredicate<SourceFile
             }
             for (int i = 0; i < file.code().size(); i++) {
                 if (breaks.test(file, file.code().get(i))) {
-                    problems.add(new Problem(file.path(), i + 1, name, mend));
+                    problems.add(new Problem(file.path(), i + 1, name, fix));
                 }
             }
         }

@@ -3,10 +3,10 @@ package network.mycelium.checks.style;
 /// What breaks a rule.
 ///
 /// @param line counted from 1
-/// @param mend what to do about it
-record Problem(String path, int line, String rule, String mend) {
+/// @param fix what to do about it
+record Problem(String path, int line, String rule, String fix) {
     @Override
     public String toString() {
-        return "%s:%d: %s: %s".formatted(path, line, rule, mend);
+        return "%s:%d: %s: %s".formatted(path, line, rule, fix);
     }
 }

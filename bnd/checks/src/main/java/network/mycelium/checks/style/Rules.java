@@ -65,9 +65,9 @@ final class Rules {
 
     private Rules() {}
 
-    private static Rule banned(String name, Predicate<SourceFile> files, String pattern, String mend) {
+    private static Rule banned(String name, Predicate<SourceFile> files, String pattern, String fix) {
         Pattern banned = Pattern.compile(pattern);
-        return new LineRule(name, files, (file, line) -> banned.matcher(line).find(), mend);
+        return new LineRule(name, files, (file, line) -> banned.matcher(line).find(), fix);
     }
 
     /// Whose format has tabs.

@@ -39,7 +39,7 @@ record SourceFile(String path, List<String> lines, List<String> code) {
         return name().replaceAll("(?<=.)\\.\\w+$", "");
     }
 
-    /// Without folders.
+    /// The file name without its directories.
     String name() {
         return path.substring(path.lastIndexOf('/') + 1);
     }

@@ -21,7 +21,7 @@ public final class StyleCheck {
 
     private StyleCheck() {}
 
-    /// @param args the folder of the checkout
+    /// @param args the directory of the checkout
     public static void main(String[] args) throws IOException {
         List<SourceFile> files = files(Path.of(args[0]));
         Exceptions exceptions;

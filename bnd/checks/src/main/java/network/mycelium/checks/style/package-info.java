@@ -1,3 +1,3 @@
-/// The style of the sources, as a check of the build. What breaks a rule is told by file, line, rule and mend; whatever
-/// is excepted is listed in `exceptions.txt` with its reason.
+/// The style check of the build. Each violation is reported with file, line, rule and fix. `exceptions.txt` lists the
+/// exceptions with their reasons.
 package network.mycelium.checks.style;

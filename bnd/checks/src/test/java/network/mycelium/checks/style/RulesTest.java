@@ -45,7 +45,7 @@ class RulesTest {
         List<Problem> problems = broken(rule, file(file, "fine", line.replace("%s", "")));
         assertThat(problems).singleElement().satisfies(problem -> {
             assertThat(problem.toString()).startsWith(file + ":2: " + rule + ": ");
-            assertThat(problem.mend()).isNotBlank();
+            assertThat(problem.fix()).isNotBlank();
         });
     }
 
@@ -116,7 +116,7 @@ class RulesTest {
                 "OutsideOfIt is text.");
         SourceFile planner = file("x/src/main/java/Planner.java", "");
         assertThat(broken("missing-class", page, planner))
-                .extracting(Problem::mend)
+                .extracting(Problem::fix)
                 .satisfiesExactly(
                         first -> assertThat(first).contains("Journal"),
                         then -> assertThat(then).contains("BundleStore"));

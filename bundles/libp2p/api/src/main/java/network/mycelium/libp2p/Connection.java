@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// An encrypted, multiplexed connection to a peer whose identity is proved. Safe from any thread.
+/// An encrypted, multiplexed connection to a peer whose identity is proved. Thread-safe.
 @ProviderType
 public interface Connection extends AutoCloseable {
     PeerId peer();

@@ -2,7 +2,7 @@ package network.mycelium.libp2p;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Signs with this node's key, and checks what others signed (libp2p RFC 0002). A service; safe from any thread.
+/// Signs with this node's key, and checks what others signed (libp2p RFC 0002). A thread-safe service.
 @ProviderType
 public interface Envelopes {
     /// A payload whose signature was checked.

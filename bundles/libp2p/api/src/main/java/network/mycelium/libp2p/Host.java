@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// This node on the network. A service; safe from any thread.
+/// This node on the network. A thread-safe service.
 @ProviderType
 public interface Host {
     PeerId id();

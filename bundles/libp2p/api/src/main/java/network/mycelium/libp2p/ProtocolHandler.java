@@ -3,11 +3,10 @@ package network.mycelium.libp2p;
 import java.io.IOException;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/// Speaks a protocol with whoever opens a stream of it. Register it as a service with the property [#PROTOCOL]: the
-/// protocol is offered from that moment on, and connected peers are told. When the service goes, new streams are
-/// refused, and those that are open have a while to end (the host's `drain_seconds`), unless they are
-/// [idle][Stream#idle]; no connection is lost. A node that stops waits 5 seconds at most for all its protocols
-/// together.
+/// Serves the inbound streams of a protocol. Register it as a service with the property [#PROTOCOL]: the protocol is
+/// then offered, and connected peers are notified. When the service is unregistered, new streams are refused. Open
+/// streams get a grace period (the host's `drain_seconds`) unless they are [idle][Stream#idle], and no connection is
+/// closed. A stopping node waits at most 5 seconds for all its protocols together.
 @ConsumerType
 @FunctionalInterface
 public interface ProtocolHandler {

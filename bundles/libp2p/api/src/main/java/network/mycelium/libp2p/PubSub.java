@@ -3,7 +3,7 @@ package network.mycelium.libp2p;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Publish and subscribe over gossipsub. A service; safe from any thread.
+/// Publish and subscribe over gossipsub. A thread-safe service.
 @ProviderType
 public interface PubSub {
     /// Joins a topic; each call gives a handle of its own, and the node leaves when the last one is closed.

@@ -2,9 +2,9 @@ package network.mycelium.libp2p;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Encrypts for one other node, and decrypts what was encrypted for this one (RFC 9180). The nodes' own keys serve for
-/// that, so nothing has to be asked of the reader before. Who sealed something is not told: sign it where that matters.
-/// A service; safe from any thread.
+/// Encrypts for one other node, and decrypts what was encrypted for this one (RFC 9180). It uses the nodes' identity
+/// keys, so no key exchange is needed. The sender is not authenticated: sign the message where that matters. A
+/// thread-safe service.
 @ProviderType
 public interface Sealing {
     /// @param reader who alone can open it

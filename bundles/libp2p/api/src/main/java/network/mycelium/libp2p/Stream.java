@@ -33,7 +33,7 @@ public interface Stream extends AutoCloseable {
     /// Waits until the other side's window took all bytes. They are sent at once; there is nothing to flush.
     void write(byte[] buffer, int offset, int length) throws IOException;
 
-    /// Tells the other side that no more comes; reading goes on.
+    /// Signals the end of output to the peer. The stream stays readable.
     void closeWrite() throws IOException;
 
     /// Closes both directions; what was written still arrives, what comes in is thrown away.

@@ -11,9 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 
-/// Hundreds of nodes in one process, each behind the [network.mycelium.libp2p.Host] that a real one has, over a network
-/// in memory: what runs above libp2p is tested on it as it is. Time is real; delay, bandwidth and loss come from the
-/// seed. Safe from any thread.
+/// An in-memory network of hundreds of nodes in one process. Each has a [network.mycelium.libp2p.Host], so code above
+/// libp2p is tested unchanged. Time is real; delay, bandwidth and loss come from the seed. Thread-safe.
 public final class MemoryNetwork implements AutoCloseable {
     private static final Duration RETRANSMISSION = Duration.ofMillis(200);
     private static final int PACKET = 1400;

@@ -45,11 +45,11 @@ public final class Ram implements Replication, UnusableSettings {
     private final Optional<Path> library;
     private volatile Map<String, String> unusable = Map.of();
 
-    // Whoever runs guests needs this component in turn.
+    // The component that runs guests depends on this one in turn.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile GuestHost guests;
 
-    // Without it nobody goes on alone.
+    // Without it, neither side continues alone.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Fencing fencing;
 
@@ -133,7 +133,7 @@ public final class Ram implements Replication, UnusableSettings {
         return library;
     }
 
-    /// Ends the replication of a guest until it is resumed, or until this node starts anew.
+    /// Stops the replication of a guest until it is resumed or this node restarts.
     ///
     /// @throws IllegalStateException if it has none
     public void pause(String guest) {
@@ -164,7 +164,7 @@ public final class Ram implements Replication, UnusableSettings {
         return node.copies();
     }
 
-    /// Why no guest can go on alone now; empty if it can.
+    /// Why no guest can fail over now; empty if failover is possible.
     public String fencingProblem() {
         Fencing here = fencing;
         return here == null ? "no spore grants fencing leases to this node" : here.problem();

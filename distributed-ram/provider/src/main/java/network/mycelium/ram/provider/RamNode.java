@@ -38,7 +38,7 @@ import network.mycelium.ram.provider.session.PrimarySession;
 import network.mycelium.ram.provider.session.SessionContext;
 import network.mycelium.ram.provider.session.Side;
 
-/// All sessions of this node. Safe from any thread.
+/// All sessions of this node. Thread-safe.
 final class RamNode implements AutoCloseable {
     private static final Logger LOG = System.getLogger(RamNode.class.getName());
     private static final int MAX_OPENING = 1 << 20;
@@ -69,7 +69,7 @@ final class RamNode implements AutoCloseable {
     private volatile Duration failureTimeout = Duration.ofMillis(RamConfig.FAILURE_TIMEOUT_MILLIS);
 
     /// @param guests null while nobody runs guests here
-    /// @param folder where it keeps what must outlive this process
+    /// @param folder stores the state that must outlive this process
     RamNode(
             Host host,
             Members members,
@@ -197,7 +197,7 @@ final class RamNode implements AutoCloseable {
 
     private void serve(Join join, Stream stream) throws IOException {
         boolean isStraight = join.salt().length == 0;
-        // Whoever is between cannot make pieces: they are sealed.
+        // A relay cannot forge pieces, because they are sealed.
         if (sessions.get(join.session()) instanceof BackupSession copy
                 && !copy.isOver()
                 && (!isStraight || copy.primary().equals(stream.peer()))) {
@@ -249,7 +249,7 @@ final class RamNode implements AutoCloseable {
         if (side != null) {
             return side.other().equals(asker) ? side.asked(ask) : Optional.empty();
         }
-        // Read first: who goes on writes that down before the bond ends.
+        // Read this first: the side that continues records that before the bond ends.
         boolean mayRun = node.bonds().mayRun(session);
         if (node.marks().has(session)) {
             return Optional.of(new Answer(ask.number(), Standing.HERE));

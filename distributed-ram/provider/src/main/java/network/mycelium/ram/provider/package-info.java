@@ -1,4 +1,4 @@
-/// The component `ram`: guests that go on elsewhere when their node dies.
+/// The component `ram`: guests that fail over when their node dies.
 ///
 /// `memory` finds, packs and changes pages. `session` has the two sides of a guest and its copy, over streams; what
 /// they

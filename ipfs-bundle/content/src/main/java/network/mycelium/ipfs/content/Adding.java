@@ -46,7 +46,7 @@ public final class Adding implements AutoCloseable {
         this.sink = new WriteBehind(target);
     }
 
-    /// @param content read to its end; whoever gave it closes it
+    /// @param content read to its end; the caller closes it
     public Entry file(InputStream content, Metadata metadata) throws IOException {
         Chunker chunks = options.chunking().cut(content);
         return new FileBuilder(options.profile(), metadata, sink).addAll(() -> {
@@ -65,7 +65,7 @@ public final class Adding implements AutoCloseable {
         return new DirectoryBuilder(options.profile(), metadata, sink);
     }
 
-    /// Adds a file, a symlink, or a folder with all in it. Symlinks are kept as such and never followed.
+    /// Adds a file, a symlink or a directory tree. Symlinks are stored as such and never followed.
     ///
     /// @throws IOException if something cannot be read, or is neither of these; nothing is kept then
     public Entry path(Path path) throws IOException {
@@ -74,7 +74,7 @@ public final class Adding implements AutoCloseable {
                 Optional.ofNullable(path.getFileName()).map(Path::toString).orElse(""));
     }
 
-    /// Paths have an end in each system, so folders are never too deep for this.
+    /// Every system limits the length of paths, which bounds this recursion.
     private Entry path(Path path, String name) throws IOException {
         BasicFileAttributes facts = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         Entry made;
@@ -107,11 +107,11 @@ public final class Adding implements AutoCloseable {
         return directory.finish();
     }
 
-    /// Adds what is in a tar archive, as the folder that it would be unpacked into: POSIX.1-2001 (pax), and GNU's long
-    /// names.
+    /// Adds what is in a tar archive, as the directory that it would be unpacked into: POSIX.1-2001 (pax), and GNU's
+    /// long names.
     ///
-    /// @param archive read to its end; whoever gave it closes it
-    /// @throws network.mycelium.tar.TarException if it is damaged, or has what no folder may; nothing is kept then
+    /// @param archive read to its end; the caller closes it
+    /// @throws network.mycelium.tar.TarException if it is corrupt or has an invalid entry; nothing is stored then
     public Entry tar(InputStream archive) throws IOException {
         return new TarSource(this, options, listener, Runtime.getRuntime().maxMemory() / 4).add(archive);
     }

@@ -18,7 +18,7 @@ public final class CarImport {
     /// @param bytes of these
     public record Result(List<Cid> roots, long blocks, long bytes) {}
 
-    /// @param in read to its end; whoever gave it closes it
+    /// @param in read to its end; the caller closes it
     public static Result read(InputStream in, BlockSink sink) throws IOException {
         try {
             var car = new CarReader(in);

@@ -21,8 +21,8 @@ import network.mycelium.ipfs.store.Pins;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
-/// Files, directories and values of a node: adds them, and reads them from here or from others. Safe from any thread;
-/// calls wait for the disk and the network, and end when their thread is interrupted.
+/// Adds files, directories and values, and reads them from this node or from peers. Thread-safe. Calls block on the
+/// disk and the network, and end when their thread is interrupted.
 public final class Content {
     private final BlockStore store;
     private final Pins pins;
@@ -43,7 +43,7 @@ public final class Content {
 
     /// Begins to read what belongs together. Close it.
     ///
-    /// @param patience how long a block is waited for; zero if only what is here is wanted
+    /// @param patience the timeout for a block; zero reads only local blocks
     public Reading read(Duration patience) {
         return new Reading(exchange.open(patience));
     }
@@ -73,7 +73,7 @@ public final class Content {
 
     /// Adds a file.
     ///
-    /// @param content read to its end; whoever gave it closes it
+    /// @param content read to its end; the caller closes it
     public Entry add(InputStream content, AddOptions options) throws IOException {
         try (Adding adding = add(options, AddListener.NONE)) {
             Entry file = adding.file(content, Metadata.NONE);
@@ -82,7 +82,7 @@ public final class Content {
         }
     }
 
-    /// Adds a file or a folder of this machine.
+    /// Adds a file or a directory of this host.
     public Entry add(Path path, AddOptions options) throws IOException {
         try (Adding adding = add(options, AddListener.NONE)) {
             Entry root = adding.path(path);
@@ -135,7 +135,7 @@ public final class Content {
     /// Stores all blocks of a CAR, and pins its roots if that is wanted: then all that they lead to must be in it or
     /// here.
     ///
-    /// @param in read to its end; whoever gave it closes it
+    /// @param in read to its end; the caller closes it
     public CarImport.Result readCar(InputStream in, Optional<String> pin) throws IOException {
         try (Hold hold = store.hold()) {
             CarImport.Result result = CarImport.read(in, hold);

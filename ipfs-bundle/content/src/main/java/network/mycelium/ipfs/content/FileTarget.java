@@ -89,7 +89,7 @@ final class FileTarget implements TreeTarget {
         });
     }
 
-    /// A system counts the folders above as well.
+    /// The system's limit includes the parent directories.
     @Override
     public int longestPath() {
         return MAX_PATH - root.toAbsolutePath().toString().length();
@@ -141,7 +141,7 @@ final class FileTarget implements TreeTarget {
         describe(link, stat);
     }
 
-    /// Only now, since nothing could be written into a folder that is for reading alone.
+    /// Only now, because nothing could be written into a read-only directory.
     @Override
     public void finished(String path, Stat directory) throws IOException {
         describe(at(path), directory);

@@ -29,8 +29,8 @@ import network.mycelium.ipfs.exchange.Session;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
-/// Reads what belongs together; what comes from others is kept at least until this is closed. Safe from any thread,
-/// except that each stream belongs to one.
+/// Reads related content. Fetched blocks are retained at least until this is closed. Thread-safe, but each stream
+/// belongs to one thread.
 ///
 /// All methods throw an [IOException] if a block cannot be had in time or is damaged, and a [NotThereException] if
 /// there is no such thing.
@@ -146,7 +146,7 @@ public final class Reading implements AutoCloseable {
 
     /// The same as a CAR of version 2, with an index by which single blocks are found.
     ///
-    /// @param file empty; whoever gave it closes it
+    /// @param file empty; the caller closes it
     /// @param progress told how many bytes more were written
     public long writeIndexedCar(List<Cid> roots, FileChannel file, LongConsumer progress) throws IOException {
         var out = new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16);

@@ -10,7 +10,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 ///
 /// @param type FILE, DIRECTORY or SYMLINK; a directory as a trie is HAMT_SHARD
 /// @param size bytes of a file's content; 0 for all else
-/// @param cumulative bytes of all its blocks, each counted as often as it is linked. Whoever made it says so
+/// @param cumulative bytes of all its blocks, each counted as often as it is linked, as its author declares
 /// @param links how many blocks its first one links to
 /// @param mode permissions, if they were kept
 /// @param modified when it was changed last, if that was kept

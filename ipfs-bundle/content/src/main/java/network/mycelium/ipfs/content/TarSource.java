@@ -17,8 +17,8 @@ import network.mycelium.tar.TarEntry;
 import network.mycelium.tar.TarException;
 import network.mycelium.tar.TarReader;
 
-/// Adds a tar archive as the folder that it would be unpacked into. An archive may come back to any folder, so names
-/// and CIDs are in memory until all is read, and no content. One thread at a time.
+/// Adds a tar archive as the directory that it would be unpacked into. An archive may return to any directory, so names
+/// and CIDs, but no content, stay in memory until the end. Not thread-safe.
 final class TarSource {
     /// About what an entry takes in memory, beside its name.
     private static final int ENTRY = 256;
@@ -86,7 +86,7 @@ final class TarSource {
         return parts;
     }
 
-    /// The folder of this name; it and those above are made if they are not there.
+    /// The directory of this name, which is created with its parents if needed.
     private Folder folder(List<String> parts, TarEntry entry) throws TarException {
         Folder folder = root;
         for (String part : parts) {
@@ -104,7 +104,7 @@ final class TarSource {
         return folder;
     }
 
-    /// Of two files of one name the later one counts, as for whoever unpacks them.
+    /// Of two files with the same name the later one wins, as when unpacking.
     private void put(List<String> parts, TarEntry entry, Entry made) throws TarException {
         take(parts.getLast());
         Folder folder = folder(parts.subList(0, parts.size() - 1), entry);
@@ -149,7 +149,7 @@ final class TarSource {
                 options.modified() ? Optional.of(new Time(entry.modified(), entry.nanos())) : Optional.empty());
     }
 
-    /// Names have an end, so folders are never too deep for this.
+    /// The length of names is limited, which bounds this recursion.
     private Entry finish(Folder folder, String path) throws IOException {
         DirectoryBuilder directory = adding.directory(folder.metadata);
         for (Map.Entry<String, Node> one : folder.nodes.entrySet()) {

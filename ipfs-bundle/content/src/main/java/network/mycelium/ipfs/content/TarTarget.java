@@ -44,7 +44,7 @@ final class TarTarget implements TreeTarget {
         entry('2', path, target, stat, 0, 0777);
     }
 
-    /// Ends the archive. Whoever gave the stream closes it.
+    /// Ends the archive. The caller closes the stream.
     void finish() throws IOException {
         out.write(new byte[2 * BLOCK]);
     }

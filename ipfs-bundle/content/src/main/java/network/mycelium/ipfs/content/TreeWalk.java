@@ -10,8 +10,8 @@ import java.util.List;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Gives a tree to where it is to be written, whoever made it: names that lead elsewhere end it with an error, and
-/// symlinks that lead out of it are left out unless they are asked for.
+/// Writes an untrusted tree to a target. A name that escapes the tree is an error, and symlinks that lead out of it are
+/// skipped unless they are requested.
 final class TreeWalk {
     /// More entries than a disk has inodes for.
     private static final long MAX_ENTRIES = 20_000_000;

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.libp2p.PeerId;
 
-/// Memory for messages on their way in one direction. When there is none left, who moves his slower than 64 KiB a
-/// second gives way. Safe from any thread.
+/// Memory for messages in transit in one direction. When it is exhausted, a transfer slower than 64 KiB a second is
+/// dropped. Thread-safe.
 final class BufferBudget {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long LEAST_PACE = 64 << 10;

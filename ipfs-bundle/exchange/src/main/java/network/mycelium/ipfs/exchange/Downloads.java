@@ -29,8 +29,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// Gets blocks from peers, as the [WantManager] decides. Each is stored before whoever waits for it has it. Safe from
-/// any thread.
+/// Fetches blocks from peers, as the [WantManager] decides. Each block is stored before a waiting caller receives it.
+/// Thread-safe.
 final class Downloads implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Downloads.class.getName());
 

@@ -19,8 +19,8 @@ import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.support.loop.ControlLoop;
 
-/// Gets blocks from other nodes and gives them this node's, by bitswap 1.2 (ipfs/specs, bitswap-protocol.md); peers
-/// that speak 1.1 or 1.0 only are served too. Safe from any thread.
+/// Exchanges blocks with other nodes by bitswap 1.2 (ipfs/specs, bitswap-protocol.md). Peers that support only 1.1 or
+/// 1.0 are served too. Thread-safe.
 ///
 /// | bound | value | at the bound |
 /// |---|---|---|
@@ -124,7 +124,7 @@ public final class Exchange implements AutoCloseable {
     /// Begins to read something: one session for all that belongs together, since who has one block of it mostly has
     /// the others.
     ///
-    /// @param patience how long a block is waited for; zero if only this node's are wanted
+    /// @param patience the timeout for a block; zero reads only local blocks
     public Session open(Duration patience) {
         return new Session(store, running ? downloads : null, patience, reads, () -> readers.test(host.id()));
     }

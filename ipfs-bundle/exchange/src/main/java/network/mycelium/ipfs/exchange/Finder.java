@@ -19,8 +19,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// Looks for peers that have a block, and connects to them: for eight blocks at once, ten peers for each and ten
-/// seconds long. Safe from any thread.
+/// Finds the providers of a block and connects to them. The limits are eight concurrent lookups, and ten peers and ten
+/// seconds for each. Thread-safe.
 final class Finder implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Finder.class.getName());
     private static final int MAX_SEARCHES = 8;

@@ -18,7 +18,7 @@ import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 
-/// Reads what peers say: on any number of streams, each message on its own. Safe from any thread.
+/// Reads the messages of peers from any number of streams, one message at a time. Thread-safe.
 final class Inbox implements ProtocolHandler {
     private static final int MAX_STREAMS = 32;
     /// Of a peer that was asked for nothing, and has only wants to tell.
@@ -35,8 +35,8 @@ final class Inbox implements ProtocolHandler {
     private final BufferBudget room = new BufferBudget(12 << 20, 4 << 20);
     private final Map<PeerId, Visitor> visitors = new ConcurrentHashMap<>();
 
-    /// A peer that has streams open. What it asks for and what it sends unasked costs time; who uses up more than there
-    /// is waits, and so does whoever writes at the other end.
+    /// A peer with open streams. Its requests and unsolicited blocks are charged to a time budget. When that is used
+    /// up, reading waits, which blocks the sender too.
     private static final class Visitor {
         private static final long WANT = TimeUnit.SECONDS.toNanos(1) / 20_000;
         private static final long UNASKED_BYTE = TimeUnit.SECONDS.toNanos(1) / (32 << 20);

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 
-/// One [PeerSender] for each peer. Safe from any thread.
+/// One [PeerSender] for each peer. Thread-safe.
 final class Outlets {
     private final Host host;
     private final Map<PeerId, PeerSender> all = new ConcurrentHashMap<>();

@@ -18,7 +18,7 @@ import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.Stream;
 
 /// Sends messages to one peer, one after the other, on a stream that is opened when it is needed and closed when it is
-/// not. It never dials. Safe from any thread.
+/// not. It never dials. Thread-safe.
 final class PeerSender {
     /// Best first.
     static final List<String> PROTOCOLS = List.of("/ipfs/bitswap/1.2.0", "/ipfs/bitswap/1.1.0", "/ipfs/bitswap/1.0.0");

@@ -15,8 +15,8 @@ import network.mycelium.ipfs.store.Hold;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
-/// Blocks that belong together, from here or from others; what came is kept here, and not collected while the session
-/// is open. Safe from any thread.
+/// Reads related blocks from this node or from peers. Fetched blocks are stored, and protected from garbage collection
+/// while the session is open. Thread-safe.
 public final class Session implements BlockSource, AutoCloseable {
     private final BlockStore store;
     private final Downloads downloads;
@@ -38,7 +38,7 @@ public final class Session implements BlockSource, AutoCloseable {
         this.hold = store.hold();
     }
 
-    /// Waits for peers who have it, also for those who come only now, as long as the patience of this session lasts.
+    /// Waits for a peer that has the block, including one that connects later, until the session's timeout.
     ///
     /// @throws IOException saying who was asked and what they answered
     @Override

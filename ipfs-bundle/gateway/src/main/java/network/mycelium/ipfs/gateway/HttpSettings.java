@@ -10,7 +10,7 @@ import network.mycelium.support.http.HttpLimits;
 /// Where content and commands are served by HTTP, and what clients get.
 ///
 /// @param gateway where content is read; empty for nowhere
-/// @param api where commands are taken: whoever reaches it may do all that this node's user may; empty for nowhere
+/// @param api the address of the RPC API, whose clients may do all that this node's user may; empty if it is off
 /// @param limits of each of the two
 /// @param content what the gateway gives
 /// @param agent what this node calls itself, such as `mycelium/1.0.0`

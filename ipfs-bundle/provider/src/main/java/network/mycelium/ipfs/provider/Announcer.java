@@ -72,7 +72,7 @@ final class Announcer {
         }
     }
 
-    /// @return whether to go on: where nobody takes one, nobody takes the others
+    /// @return whether to continue: if no member accepts one announcement, none accepts the others
     private boolean tell(Cid cid) {
         try {
             routing.provide(cid);

@@ -33,8 +33,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// The content of this node, in a network or alone: its blocks, and their exchange with others. All other parts of the
-/// bundle begin with this one, and end before it. Safe from any thread.
+/// The blocks of this node and their exchange with peers, with or without a network. All other parts of the bundle
+/// start after this one and stop before it. Thread-safe.
 @Component(
         service = {IpfsNode.class, ContentStore.class},
         configurationPid = IpfsConfig.PID)

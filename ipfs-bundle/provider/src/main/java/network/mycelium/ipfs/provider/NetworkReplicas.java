@@ -159,7 +159,7 @@ public final class NetworkReplicas implements Replicas, ContentCopies, DrainPart
         if (!known.rule().equals(PlacementRule.NONE)) {
             all.add(new Replica(NETWORK, "decided", text(known.rule())));
         }
-        // Whoever votes on it reads here what it says.
+        // Voters read the content of the proposal here.
         statements.proposals().stream()
                 .filter(said ->
                         said.kind().equals(PlacementRule.KIND) && said.key().equals(root.toString()))

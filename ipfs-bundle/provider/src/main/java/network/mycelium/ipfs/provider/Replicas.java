@@ -79,6 +79,6 @@ public interface Replicas {
     /// @param storage its class, such as `critical`
     /// @param confirmed whether to wait until as many nodes have it as the class asks for
     /// @throws IllegalArgumentException if there is no such class
-    /// @throws IOException if they do not have it in time; they will go on
+    /// @throws IOException if the replicas are not stored in time; replication continues
     void keep(Cid root, String storage, boolean confirmed, Duration patience) throws IOException;
 }

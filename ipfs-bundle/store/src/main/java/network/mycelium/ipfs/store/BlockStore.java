@@ -16,8 +16,8 @@ import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.StorageFullException;
 
-/// The blocks of this node. What has another codec or version and the same hash is one block; what has the identity as
-/// its hash is in its CID and nowhere else. Safe from any thread.
+/// The blocks of this node. CIDs that differ only in codec or version name one block. A block with the identity hash is
+/// stored only in its CID. Thread-safe.
 public final class BlockStore {
     private final Blocks blocks;
     private final Holds holds = new Holds();
@@ -74,7 +74,7 @@ public final class BlockStore {
         return new Usage(blocks.count(), blocks.bytes(), blocks.quota());
     }
 
-    /// Begins an operation: what it puts and touches is not collected while it goes on.
+    /// Begins an operation. The blocks that it puts or touches are not collected until it ends.
     public Hold hold() {
         return new Hold(this, holds);
     }
@@ -130,7 +130,7 @@ public final class BlockStore {
         return block.isHashed() ? blocks.putHashed(multihash, block.data()) : blocks.put(multihash, block.data());
     }
 
-    /// Removes the blocks that nothing keeps: no pin, and no operation that goes on. Others work on meanwhile.
+    /// Removes the blocks that no pin and no running operation protects. Other operations continue meanwhile.
     public Collected collect() throws IOException {
         return collector.collect();
     }
@@ -146,7 +146,7 @@ public final class BlockStore {
     /// Reads and checks every block, and looks whether all that pins keep is here. What is damaged or gone is put again
     /// from replicas, if there are any. Others work on meanwhile.
     ///
-    /// @param goOn is shown now and then how far it is, and gives whether to go on
+    /// @param goOn receives the progress periodically, and returns whether to continue
     /// @throws IOException if the disk fails
     public Scrubbed scrub(Optional<BlockSource> replicas, Predicate<Scrubbed> goOn) throws IOException {
         return new Scrub(this, blocks, references, replicas, goOn).run();

@@ -5,8 +5,8 @@ import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSink;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Keeps the blocks of one operation from being collected until it is closed. Nothing is written to the disk for it:
-/// when the node stops, all holds end. Safe from any thread.
+/// Protects the blocks of one operation from garbage collection until it is closed. Holds are not persisted, so they
+/// end when the node stops. Thread-safe.
 public final class Hold implements BlockSink, AutoCloseable {
     private final BlockStore store;
     private final Holds holds;

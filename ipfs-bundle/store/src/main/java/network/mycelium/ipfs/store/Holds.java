@@ -73,7 +73,8 @@ final class Holds {
         }
     }
 
-    /// Runs what removes blocks. Whoever begins to hold one of them meanwhile waits for it. One thread at a time.
+    /// Runs a removal of blocks. A concurrent hold on one of them waits for it. Only one thread may call this at a
+    /// time.
     void removing(List<byte[]> multihashes, Runnable removal) {
         var blocks = new Fingerprints();
         multihashes.forEach(multihash -> blocks.add(Fingerprints.of(multihash)));

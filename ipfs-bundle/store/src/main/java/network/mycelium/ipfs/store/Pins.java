@@ -21,7 +21,7 @@ import network.mycelium.storage.StorageException;
 /// What is kept until a user says otherwise. Each block below a recursive pin is counted, so to pin what shares most
 /// with another pin, to unpin, and to ask whether a block is kept cost no more than what differs.
 ///
-/// Safe from any thread. Blocks are read and fetched without any lock.
+/// Thread-safe. Blocks are read and fetched without any lock.
 public final class Pins {
     private static final Logger LOG = System.getLogger(Pins.class.getName());
 
@@ -182,7 +182,7 @@ public final class Pins {
 
     /// Shows each pin until told to stop, without reading blocks. Pins that come or go meanwhile may be shown or not.
     ///
-    /// @param visitor gives whether to go on
+    /// @param visitor returns whether to continue
     public void forEach(Predicate<Pin> visitor) {
         references.forEachPin(visitor);
     }

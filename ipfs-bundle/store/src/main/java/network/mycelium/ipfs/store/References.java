@@ -259,7 +259,7 @@ final class References {
 
     /// Is shown a block that is counted.
     interface Visitor {
-        /// @return whether to go on
+        /// @return whether to continue
         boolean visit(Multihash hash, Counts counts);
     }
 

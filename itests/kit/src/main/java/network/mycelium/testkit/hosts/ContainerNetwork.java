@@ -134,7 +134,7 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// Builds an image with `scripts/image`. The test is skipped only if a program for that is not installed.
     ///
-    /// @return the folder of its OCI layout
+    /// @return the directory of its OCI layout
     public static String image(String name) throws Exception {
         String script = System.getProperty("mycelium.checkout") + "/scripts/image";
         Process process = new ProcessBuilder(script, name).start();

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// One host of a [Laboratory].
 public final class Host {
-    /// Control groups are those of the machine: only those count that are named as a folder of this host's nodes.
+    /// All hosts share the real host's cgroups, so only those named like a directory of this host's nodes count.
     private static final String TRACES = """
             ls /run/netns | sed 's/^/namespace /'
             ls /sys/class/net | sed 's/^/interface /'
@@ -54,8 +54,8 @@ public final class Host {
         return own.run(words);
     }
 
-    /// What containers take of a host: names of network namespaces, interfaces, mounts, control groups, states of runc,
-    /// and processes in its network. When none is left, this is as it was before the first.
+    /// The resources that containers use on a host: network namespaces, interfaces, mounts, cgroups, runc state, and
+    /// processes in its network. After the last container, the list is as it was before the first.
     public List<String> traces() throws IOException {
         Stream<String> processes = processes().stream()
                 .map(process -> "process " + process.info().commandLine().orElse("that ended"));

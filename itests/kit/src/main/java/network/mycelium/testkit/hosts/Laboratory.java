@@ -10,14 +10,14 @@ import java.util.Optional;
 /// routes and mounts. Nothing is added to the machine's own network, not even the switch. Takes root, iproute2 and
 /// util-linux.
 ///
-/// All of it hangs on processes that end with the test's: what a test leaves when it fails or is killed goes with them.
-/// Files are those of the machine; so are control groups and process numbers.
+/// All of it depends on processes that exit with the test's, so a failed or killed test leaves nothing behind. Files,
+/// cgroups and process IDs are shared with the real host.
 public final class Laboratory implements AutoCloseable {
     private final Path folder;
     private final Namespaces cable;
     private final List<Host> hosts = new ArrayList<>();
 
-    /// @param folder where the nodes' homes are: processes that use files in it end when this is closed
+    /// @param folder contains the nodes' homes; processes that use files in it are killed when this is closed
     /// @param count of hosts; more can be added
     public Laboratory(Path folder, int count) throws IOException {
         this.folder = folder.toAbsolutePath();
@@ -68,7 +68,7 @@ public final class Laboratory implements AutoCloseable {
         return List.copyOf(hosts);
     }
 
-    /// Ends all processes on the hosts, and those elsewhere that use files below the folder: containers.
+    /// Kills all processes on the hosts, and containers elsewhere that use files below the directory.
     @Override
     public void close() throws IOException {
         var ours =

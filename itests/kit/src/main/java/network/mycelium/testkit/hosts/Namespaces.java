@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 /// A network and mounts apart from the machine's, held by a process that ends when its standard input does: with this
 /// JVM at the latest.
 final class Namespaces implements AutoCloseable {
-    /// A file system of the host's own network in `/sys`, with the machine's control groups; names of namespaces, and
-    /// files of containers, that no other host sees. The working folder carries the groups over.
+    /// Mounts the `/sys` of the host's own network with the real host's cgroups, and hides its namespace names and
+    /// container files from other hosts. The cgroups are moved by way of a temporary mount.
     private static final String BEGIN = """
             set -e
             mkdir -p /run/netns /run/mycelium

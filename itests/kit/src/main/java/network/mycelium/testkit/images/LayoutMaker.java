@@ -19,7 +19,7 @@ public final class LayoutMaker {
 
     private final Path folder;
 
-    /// @param folder is made if need be
+    /// @param folder is created if needed
     public LayoutMaker(Path folder) throws IOException {
         this.folder = folder;
         Files.createDirectories(folder.resolve("blobs/sha256"));
@@ -89,7 +89,7 @@ public final class LayoutMaker {
 
     /// Has the layout begin with what is described.
     ///
-    /// @return its folder
+    /// @return its directory
     public Path of(String descriptor) throws IOException {
         Files.writeString(folder.resolve("index.json"), list(descriptor));
         return folder;

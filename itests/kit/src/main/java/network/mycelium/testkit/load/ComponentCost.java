@@ -13,8 +13,8 @@ import network.mycelium.testkit.Metric;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 
-/// What a component costs the nodes of a network that nobody uses: time to load, memory that it adds, processors. They
-/// are nodes of the distribution that `mycelium.dist` names.
+/// Measures what a component costs the nodes of an idle network: load time, memory and CPU. The nodes come from the
+/// distribution that `mycelium.dist` names.
 public final class ComponentCost {
     /// Until a node has given back what its start took.
     public static final Duration SETTLED = Duration.ofSeconds(20);
@@ -22,7 +22,7 @@ public final class ComponentCost {
     private static final Duration WATCHED = Duration.ofSeconds(10);
     private static final double TICKS = 100;
 
-    /// What has the component do its work, once it is loaded.
+    /// Exercises the component once it is loaded.
     public interface Use {
         void begin(TestNetwork network, List<NodeProcess> all) throws Exception;
     }
@@ -65,7 +65,7 @@ public final class ComponentCost {
         return List.of(time, memory, processorsBefore, processors);
     }
 
-    /// Of one processor, in percent, by each node while nobody asks it for anything.
+    /// The CPU usage of each idle node, in percent of one CPU.
     private static List<Double> idle(List<NodeProcess> all) throws IOException {
         List<Double> used = new ArrayList<>();
         for (NodeProcess node : all) {

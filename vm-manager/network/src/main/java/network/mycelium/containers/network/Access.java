@@ -8,7 +8,7 @@ import java.util.Set;
 /// @param nodes from which connections may come; empty for all
 /// @param machines whether processes outside of containers may though `services` names some, such as an operator's
 public record Access(Set<String> services, Set<String> nodes, boolean machines) {
-    /// Whoever reaches the address.
+    /// Every client that reaches the address.
     public static final Access ALL = new Access(Set.of(), Set.of(), true);
 
     public Access {

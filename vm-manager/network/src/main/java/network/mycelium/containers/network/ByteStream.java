@@ -16,7 +16,7 @@ public interface ByteStream extends AutoCloseable {
     /// Waits until all bytes are taken.
     void write(byte[] buffer, int offset, int length) throws IOException;
 
-    /// Tells the other side that no more comes; reading goes on.
+    /// Signals the end of output to the peer. The stream stays readable.
     void closeWrite() throws IOException;
 
     /// Closes both directions; what was written still arrives.

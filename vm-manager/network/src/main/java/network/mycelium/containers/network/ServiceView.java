@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import network.mycelium.containers.network.ServicePort.Protocol;
 
-/// A service as one node knows it now. It is made anew with each change.
+/// A node's current view of a service. Each change creates a new view.
 ///
 /// @param name a DNS label
 /// @param namespace a DNS label; services of two namespaces may have the same name

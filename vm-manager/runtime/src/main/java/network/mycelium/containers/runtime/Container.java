@@ -61,12 +61,12 @@ public interface Container {
     /// What the program wrote; also while it does not run, until old logs of removed containers go.
     InputStream logs(LogQuery query) throws RuntimeFault;
 
-    /// Copies a file or folder of the machine into the running container. Symbolic links there lead nowhere else.
+    /// Copies a file or directory of the host into the running container. Symbolic links there cannot escape it.
     ///
-    /// @param target absolute; a folder that exists gets the file under its own name
+    /// @param target absolute; a directory that exists gets the file under its own name
     void copyIn(Path source, String target) throws RuntimeFault;
 
-    /// Copies a file or folder of the running container to a place on the machine that does not exist yet.
+    /// Copies a file or directory of the running container to a path on the host that does not exist yet.
     void copyOut(String source, Path target) throws RuntimeFault;
 
     Usage usage();

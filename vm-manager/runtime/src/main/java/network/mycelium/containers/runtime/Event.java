@@ -8,7 +8,7 @@ public record Event(String container, Kind kind, String detail) {
         /// It ended; it may be restarted.
         ENDED,
         RESTARTED,
-        /// A program wanted more memory than the limit, and the kernel killed it. The container may go on without it.
+        /// The kernel killed a process that exceeded the memory limit. The container may keep running without it.
         OUT_OF_MEMORY,
         HEALTHY,
         UNHEALTHY,

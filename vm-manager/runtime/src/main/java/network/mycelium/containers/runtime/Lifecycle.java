@@ -16,7 +16,7 @@ import network.mycelium.containers.runtime.supervise.Supervised;
 /// The runs of a container's program, one after the other: a thread waits for the end of each, and begins the next if
 /// there should be one.
 final class Lifecycle {
-    /// Stands in the container's folder when somebody wants it to end, so that no later process starts it again.
+    /// A marker file in the directory of a container that is being stopped, so that no later process restarts it.
     private static final String STOPPED = "stopped";
 
     private static final String RESTARTS = "restarts";

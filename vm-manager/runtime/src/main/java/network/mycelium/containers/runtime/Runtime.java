@@ -84,7 +84,8 @@ public final class Runtime implements AutoCloseable {
         listeners.add(listener);
     }
 
-    /// Those that were there before this object: running ones go on, ended ones are restarted if their specs say so.
+    /// The containers of an earlier runtime: running ones are adopted, and exited ones are restarted if their specs say
+    /// so.
     public List<Container> found() {
         return found;
     }

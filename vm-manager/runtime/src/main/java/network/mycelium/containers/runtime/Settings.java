@@ -5,9 +5,8 @@ import java.nio.file.Path;
 /// How the runtime works on its machine.
 ///
 /// @param runc the program; a name without a slash is looked up in `PATH`
-/// @param state below it is what is of no use after a reboot, and what must be written though a disk is full: a folder
-/// in
-///              memory as `/run/mycelium`. Secrets in the environment of containers stand there.
+/// @param state an in-memory directory such as `/run/mycelium`, for what is useless after a reboot or must be written
+///     while a disk is full. It contains the secrets in the environment of containers.
 /// @param logBytes a log file of that size is put aside, and a new one begun; it may get 1 MiB larger
 /// @param logFiles how many are kept of one container, with the one that is written
 /// @param oldLogs of how many removed containers logs are kept, the last ones

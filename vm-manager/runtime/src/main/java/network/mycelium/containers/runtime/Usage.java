@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// What a container uses; all zero while it does not run.
 ///
-/// @param processorTime of all processors together since it was started last
+/// @param processorTime of all CPUs together since its last start
 /// @param processes with their threads
 /// @param outOfMemory how often the kernel killed a program of it that wanted more than the limit, since the last start
 public record Usage(long memoryBytes, Duration processorTime, long processes, long outOfMemory) {

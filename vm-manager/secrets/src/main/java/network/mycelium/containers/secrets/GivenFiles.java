@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Files that one container is given. Those below `/run/` come in folders of their own, and are replaced while the
-/// container runs, all of a folder in one moment. Others are bound into the image one by one, for their folders have
-/// files of the image; a container that runs sees them as they were when it started. Not thread-safe.
+/// The files that are injected into one container. Those below `/run/` are mounted as directories, each of which is
+/// updated atomically while the container runs. Others are bind-mounted one by one, because their directories contain
+/// files of the image; a running container sees them as they were at its start. Not thread-safe.
 public final class GivenFiles {
     private static final String HOT = "/run/";
     /// No name in it begins with two dots.
@@ -73,7 +73,7 @@ public final class GivenFiles {
         return true;
     }
 
-    /// By folder, then by name.
+    /// By directory, then by name.
     private static Map<String, Map<String, byte[]>> folders(Map<String, byte[]> files) {
         Map<String, Map<String, byte[]>> folders = new TreeMap<>();
         files.forEach((path, content) -> {

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A folder of this machine whose files are in memory alone: a tmpfs that is not written to swap space where the kernel
-/// knows how (Linux 6.4). Only its owner can enter it. What a process that died left there is found again.
+/// An in-memory directory of this host: a tmpfs that is never swapped if the kernel supports that (Linux 6.4). Only its
+/// owner can enter it. Its content survives the node's process.
 public final class MemoryFolder {
     private final Path path;
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 public final class Mounts {
     private Mounts() {}
 
-    /// Whether another file system begins at a folder than the one around it.
+    /// Whether a directory is a mount point.
     public static boolean isPoint(Path folder) throws IOException {
         return Files.exists(folder)
                 && !device(folder).equals(device(folder.toAbsolutePath().getParent()));

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// A folder whose files are all replaced in one moment: whoever reads sees those of one version, also if this process
-/// is
-/// killed meanwhile.
+/// A directory whose files are replaced atomically: a reader sees one version, even if this process is killed
+/// meanwhile.
 ///
 /// ```
 /// password  -> ..data/password
@@ -33,7 +32,7 @@ final class VersionedFolder {
         open(folder, "rwxr-xr-x");
     }
 
-    /// The container's user need not be root; who may not enter the folder above comes to none of it.
+    /// The container's user need not be root. The parent directory keeps other users out.
     static void open(Path file, String permissions) throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }

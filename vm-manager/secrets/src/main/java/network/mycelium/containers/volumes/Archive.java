@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A folder as one stream and back, by the machine's `tar`: with owners, rights, links and extended attributes.
+/// Packs and unpacks a directory with the host's `tar`, including owners, permissions, links and extended attributes.
 public final class Archive {
     private static final List<String> ALL = List.of("--numeric-owner", "--xattrs", "--acls");
 
@@ -33,7 +33,7 @@ public final class Archive {
         return key.isPresent() ? new EncryptingInput(plain, key.get()) : plain;
     }
 
-    /// All that is in a folder. The end of the stream comes only if the archive is whole: else reading fails.
+    /// The content of a directory. Reading fails, rather than ends, if the archive is incomplete.
     ///
     /// @param key 32 bytes, to encrypt it
     public static InputStream of(Path folder, Optional<byte[]> key) throws IOException {
@@ -65,7 +65,7 @@ public final class Archive {
         return encrypted(whole, key);
     }
 
-    /// Puts all of an archive into a folder that is empty.
+    /// Unpacks an archive into an empty directory.
     public static void into(Path folder, InputStream archive, Optional<byte[]> key) throws IOException {
         Process process = tar(folder, "-x", "-p");
         try {

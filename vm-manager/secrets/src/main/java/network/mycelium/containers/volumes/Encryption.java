@@ -9,9 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.secrets.Tool;
 
-/// Encrypts a folder by the kernel's own means (fscrypt), file by file as it is written to the disk. Keys go to the
-/// kernel
-/// by the input of `xfs_io`, which is in Debian's package xfsprogs and speaks for ext4, too. Nobody reads them back.
+/// Encrypts a directory with the kernel's fscrypt. Keys reach the kernel through the input of `xfs_io`, which is in
+/// Debian's package xfsprogs and also works on ext4. They cannot be read back.
 public final class Encryption {
     private static final Pattern IDENTIFIER = Pattern.compile("identifier ([0-9a-f]{32})");
 
@@ -40,7 +39,7 @@ public final class Encryption {
     /// Gives the kernel the key of a volume, and encrypts a new one.
     ///
     /// @param mounted the file system
-    /// @param data the folder in it that is encrypted; made if it is not there
+    /// @param data the directory in it that is encrypted; made if it is not there
     /// @param known what identifies the key; empty for a new volume
     static void unlock(Path mounted, Path data, byte[] key, Path known) throws IOException {
         String answer = Tool.run(List.of("xfs_io", "-c", "add_enckey", mounted.toString()), key);

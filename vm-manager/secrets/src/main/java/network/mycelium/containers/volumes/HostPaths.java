@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which paths of this machine containers may see, as its own operator says. Nobody else can permit any: whoever
-/// deploys
-/// for the network has no say here.
+/// The paths of this host that its operator lets containers mount. A deployment cannot permit a path.
 public final class HostPaths {
     private static final String READ_ONLY = ":ro";
 

@@ -6,11 +6,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import network.mycelium.support.crypto.ChunkCipher;
 
-/// Encrypts a long stream piece by piece, by ChaCha20-Poly1305: a piece that was changed, moved or left out is noticed
-/// before anything of it is used. Each stream begins with a number by chance, from which its own key is made.
+/// Encrypts a long stream in pieces with ChaCha20-Poly1305. A modified, moved or missing piece is detected before any
+/// of it is used. Each stream begins with a random salt, from which its key is derived.
 ///
 /// ```
-/// 32 bytes by chance, then pieces: 64 KiB and 16 bytes each, the last one shorter and marked as the last
+/// 32 random bytes, then pieces: 64 KiB and 16 bytes each, the last one shorter and marked as the last
 /// ```
 final class Pieces {
     static final int SALT = 32;

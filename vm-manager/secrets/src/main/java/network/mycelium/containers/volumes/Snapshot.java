@@ -19,8 +19,8 @@ final class Snapshot {
 
     private static final int LATE = 124;
 
-    /// In a shell, so that programs go on whatever happens to this process: without a reader `tar` ends, and if the
-    /// reader hangs, `timeout` ends it.
+    /// Runs in a shell, so that the file system is thawed whatever happens to this process: `tar` exits without a
+    /// reader, and `timeout` kills it if the reader hangs.
     private static final String SCRIPT = """
             trap : HUP INT TERM
             directory=$1 seconds=$2

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import network.mycelium.containers.secrets.Mounts;
 import network.mycelium.containers.secrets.Tool;
 
-/// Named volumes of this node: each is a file system of its own in a file, so that it has a hard bound, can be
-/// encrypted, and leaves nothing behind. The file takes as much room as was written. Safe from any thread.
+/// The named volumes of this node. Each is a file system in a sparse file, so that it has a hard size limit, can be
+/// encrypted, and leaves nothing behind. Thread-safe.
 ///
 /// ```
 /// NAME/image    ext4
 /// NAME/mounted/ while it is used; the container sees mounted/data
 /// NAME/key      identifies the key of an encrypted one
 /// NAME/cache    marks the working copy of a network volume
-/// NAME/snapshot an archive of it, for whoever asked for that
+/// NAME/snapshot an archive of it, if one was requested
 /// ```
 public final class VolumeStore {
     private static final String DATA = "data";
@@ -65,7 +65,7 @@ public final class VolumeStore {
     /// Mounts a volume, which is made if there is none. One that a process left mounted is taken over.
     ///
     /// @param key 64 bytes, for one that is encrypted
-    /// @return the folder that the container is to see
+    /// @return the directory that the container is to see
     public synchronized Path open(String name, Optional<byte[]> key) throws IOException {
         Path volume = folder.resolve(name);
         Path mounted = volume.resolve(MOUNTED);

@@ -60,7 +60,7 @@ sealed interface MdnsPacket {
     /// peer, and only from a service that also tells where it is: so all addresses are in one, and SRV, A
     /// and AAAA records come with it.
     ///
-    /// @param label a name for this node in this answer: 32 to 63 letters and digits by chance
+    /// @param label a name for this node in this response: 32 to 63 random letters and digits
     /// @param addresses plain TCP
     static byte[] answer(String label, PeerId self, List<Multiaddr> addresses) {
         try {

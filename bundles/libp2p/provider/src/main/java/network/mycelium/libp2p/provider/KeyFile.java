@@ -8,8 +8,8 @@ import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.core.keys.NodeKey;
 
-/// The node's key in a file: the protobuf message PrivateKey, as other implementations keep it, or that under a
-/// passphrase. Whoever has it is this node, so only its owner may read it.
+/// The node's key in a file: the protobuf message PrivateKey, as other implementations store it, optionally encrypted
+/// with a passphrase. The key is the node's identity, so only the file's owner may read it.
 final class KeyFile {
     private static final int MAX_BYTES = 1024;
 

@@ -10,8 +10,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// Has this node sign and verify by a provider of the Java Cryptography Architecture that somebody registers as a
-/// service with the property `signatures=Ed25519`, as long as it is there. Connections and messages go on meanwhile.
+/// Signs and verifies with a provider of the Java Cryptography Architecture while one is registered as a service with
+/// the property `signatures=Ed25519`. Switching does not interrupt connections or messages.
 @Component(
         service = {},
         immediate = true)

@@ -20,9 +20,9 @@ import network.mycelium.libp2p.provider.peers.KnownAddress;
 import network.mycelium.libp2p.provider.peers.KnownAddress.Source;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 
-/// The peers that were connected once, in a text file: one line each, `ID SECONDS ADDRESS...`. Before an address stands
-/// who said so, if it was not the peer itself, and until when that holds: `others@SECONDS`. A line that cannot be read
-/// costs that peer alone. Safe from any thread.
+/// Stores previously connected peers in a text file, one per line: `ID SECONDS ADDRESS...`. An address that did not
+/// come from the peer itself is prefixed with its source and expiry: `others@SECONDS`. An invalid line loses only that
+/// peer. Thread-safe.
 final class PeerFile implements AutoCloseable {
     private static final Logger LOG = System.getLogger(PeerFile.class.getName());
     private static final int MAX_PEERS = 1000;

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /// The copy of a guest that runs elsewhere. One thread at a time.
 public final class Backup implements AutoCloseable {
-    /// Those that ended, and the one that goes on.
+    /// The ended epochs and the current one.
     private static final int EPOCHS = Primary.AHEAD + 1;
     /// Parts of an epoch at most.
     private static final int MAX_PARTS = 1 << 20;
@@ -42,7 +42,7 @@ public final class Backup implements AutoCloseable {
         return last.epoch();
     }
 
-    /// Whether a guest can go on from it.
+    /// Whether a guest can resume from it.
     public boolean isUsable() {
         return committed() > 0 && !closed;
     }

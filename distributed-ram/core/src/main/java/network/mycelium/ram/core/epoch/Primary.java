@@ -40,7 +40,7 @@ public final class Primary {
         this.effects = effects;
     }
 
-    /// The epoch that goes on now.
+    /// The current epoch.
     public long epoch() {
         return epoch;
     }
@@ -50,7 +50,7 @@ public final class Primary {
         return epoch - ended.size() - 1;
     }
 
-    /// Adds to the epoch that goes on now.
+    /// Adds to the current epoch.
     public void add(Payload payload) {
         Part part = Part.of(epoch, parts, payload);
         if (parts == sums.length) {
@@ -65,7 +65,7 @@ public final class Primary {
         return ended.size() >= AHEAD;
     }
 
-    /// Ends the epoch that goes on; the next one begins.
+    /// Ends the current epoch and begins the next.
     ///
     /// @throws IllegalStateException if too many wait
     public void end(long now) {

@@ -14,11 +14,11 @@
 /// 10. Epochs are committed in their order, whole, and each is acknowledged with the other half of the digest.
 /// 11. The acknowledgement lets go what the guest sent up to the end of that epoch.
 /// 12. At most [network.mycelium.ram.core.epoch.Primary#AHEAD] ended epochs wait for theirs. Then none ends.
-/// 13. Where memory for parts is used up, whoever makes one waits: a write of the guest, or its pause. Nothing is
+/// 13. Where memory for parts is used up, the producer waits: a write of the guest, or its pause. Nothing is
 /// dropped.
-/// 14. Whoever says that it holds what it cannot know is no backup, and the primary leaves it.
+/// 14. The primary abandons a backup that acknowledges what it cannot have.
 ///
-/// Who goes on when the other is silent is decided in [network.mycelium.ram.core.pair].
+/// [network.mycelium.ram.core.pair] decides which side continues when the other is unreachable.
 ///
 /// # What always holds
 /// - From epoch 1 on the backup has exactly the state that the primary had at the end of one epoch.
@@ -28,7 +28,8 @@
 /// # Where it departs from Remus (Cully and others, NSDI 2008)
 /// - Memory is a shared file, so there is no hypervisor to change; dirty pages are the kernel's own knowledge.
 /// - Parts go ahead while the guest runs, over several ways, compressed. Remus copies all dirty pages in the pause.
-/// - Remus lets the backup go on when it hears nothing, which two do when their link is cut. Here a third decides.
+/// - In Remus the backup takes over when it receives nothing, so a cut link leaves both running. Here a third party
+///   decides.
 /// - The backup proves that it has the parts.
 /// - Two epochs may be under way, so a distant backup costs time to answer, and no speed.
 package network.mycelium.ram.core.epoch;

@@ -12,12 +12,12 @@ import network.mycelium.ram.core.epoch.Part;
 
 /// Parts on their way to the backup. Each path takes the next part whenever it has room, so a fast one takes more.
 ///
-/// A path keeps the order of its parts. What it should have brought before another one is lost, and is sent again; so
-/// is what a path has that stands still while others are there. A part stays in memory until the backup received it.
+/// A path keeps the order of its parts. A part that a later one on its path has overtaken is lost, and is sent again.
+/// So are the parts of a stalled path, if other paths exist. A part stays in memory until the backup has received it.
 ///
 /// One thread at a time; time in microseconds.
 public final class Outbox {
-    /// After that a path stands still, where parts are received one soon after the other.
+    /// A path counts as stalled after this time, if parts normally arrive in quick succession.
     private static final long STALL = 150_000;
     /// Where both nodes are busy it is so many times what lies between two parts, and not more than that.
     private static final long GAPS = 4;
@@ -124,8 +124,8 @@ public final class Outbox {
         return missing.size();
     }
 
-    /// Sends again what is on paths that stand still. As long as another one brings parts that were never sent, these
-    /// go first. To be called again and again.
+    /// Resends the parts of stalled paths. Parts that were never sent go first, while another path delivers them. Call
+    /// this periodically.
     ///
     /// @return how many parts, for each of those paths
     public Map<Integer, Integer> stalled(long now) {

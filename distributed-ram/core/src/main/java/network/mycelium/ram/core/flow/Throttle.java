@@ -9,7 +9,7 @@ import java.util.function.DoubleUnaryOperator;
 /// buffer stops it, whatever the curve says.
 ///
 /// @param threshold level from which it is slowed, from 0 to 1
-/// @param maximum the part of the time in which it stands still at most
+/// @param maximum the largest fraction of time for which the guest is paused
 /// @param curve from 0 at the threshold to 1 at a full buffer
 public record Throttle(double threshold, double maximum, DoubleUnaryOperator curve) {
     public Throttle {
@@ -75,7 +75,7 @@ public record Throttle(double threshold, double maximum, DoubleUnaryOperator cur
         return y;
     }
 
-    /// The part of the time in which the guest stands still.
+    /// The fraction of time for which the guest is paused.
     ///
     /// @param level of the buffer, from 0 to 1
     public double at(double level) {

@@ -8,7 +8,7 @@ public record Answer(long number, Standing standing) {
     public enum Standing {
         /// It has not gone on alone.
         TOGETHER,
-        /// The guest goes on here.
+        /// The guest continues here.
         HERE,
         /// There is nothing here, and there never will be.
         NOTHING

@@ -7,9 +7,9 @@ public record Ask(long number, Wish wish) {
     /// What the asker wants besides an answer.
     public enum Wish {
         NOTHING,
-        /// To go on alone: the other is to give up what it has.
+        /// The sender wants to continue alone: the other side must discard its state.
         KEEP,
-        /// That the other goes on.
+        /// The sender wants the other side to continue.
         GIVE
     }
 }

@@ -5,11 +5,11 @@ import java.util.function.BooleanSupplier;
 import network.mycelium.ram.core.pair.Answer.Standing;
 import network.mycelium.ram.core.pair.Ask.Wish;
 
-/// One of two nodes that have one guest between them: the primary, or its backup. Decides whether this one goes on
-/// alone when the other is silent. Both follow the same rules.
+/// One of the two nodes of a replicated guest: the primary or its backup. Decides whether this side continues alone
+/// when the other is unreachable. Both follow the same rules.
 ///
-/// # Why never both go on
-/// A side goes on alone if the other has nothing and never will, if the other gave the guest away, or if it has the
+/// # Why never both continue
+/// A side continues alone if the other has nothing and never will, if the other gave the guest away, or if it has the
 /// guest's fence *in time*: more is left of the fence than has passed since it put the last question that was answered.
 ///
 /// 1. "Together" answers a question of the other: this side has not gone on alone. From when it asks for the fence
@@ -17,23 +17,23 @@ import network.mycelium.ram.core.pair.Ask.Wish;
 /// 2. A fence is held for a term `T`, and its holder counts two thirds of it. The winner keeps it for at least as long
 /// as it had at first, however soon the guest ends. So nobody else has it within `2/3 T` after the winner asked for it.
 /// 3. If the other side gets it later, more than `2/3 T` has passed since its last answered question, by 1 and 2. No
-/// more than that is ever left of a fence. So it is not in time, and does not go on.
+/// more than that is ever left of a fence. So it is not in time, and does not continue.
 ///
 /// The second one loses for good, not for a term only: what the winner told others is missing in its state, also when
 /// the winner has died since.
 ///
-/// | what happens | who goes on |
+/// | what happens | who continues |
 /// |---|---|
 /// | the primary dies | the backup, by the fence |
 /// | the backup dies | the primary, by the fence |
 /// | the link is cut, in one direction or both | who has the fence first; the primary asks a little earlier |
 /// | the primary freezes and wakes | the backup; what the primary sends is held, as nobody acknowledges it |
-/// | a node has no processor for a while | it listens first when it has one again; else as if it froze |
+/// | a node gets no CPU time for a while | it listens first when it runs again; else as if it froze |
 /// | a message comes late | it names its question, and counts for when that was put |
-/// | the winner dies, its fence ends, the other is mended | nobody: it is not in time |
-/// | one was started anew, and knows nothing of the pair | the other |
-/// | one goes on, is started anew, and is asked | that one: it wrote it down before it went on |
-/// | nobody gives fences for a while | nobody; both wait, and go on together when they hear each other |
+/// | the winner dies, its fence ends, the other recovers | nobody: it is not in time |
+/// | one was restarted, and knows nothing of the pair | the other |
+/// | one continues, is restarted, and is asked | that one: it recorded that before it continued |
+/// | nobody gives fences for a while | nobody; both wait, and continue together when they reconnect |
 ///
 /// One thread at a time. Time is in microseconds, by a clock that nobody sets and that counts while a machine sleeps.
 public final class Pair {
@@ -66,11 +66,12 @@ public final class Pair {
 
         void giveFence();
 
-        /// This side goes on alone. That is first written to the disk, so that it is known after a restart; then
-        /// [#wentOn] is called, and then the guest is heard.
+        /// This side continues alone. Persist that first, so that it survives a restart; then call [#wentOn], and then
+        /// release the guest's output.
         void goOn();
 
-        /// The guest goes on at the other side, or nowhere. What is here ends, and was never heard.
+        /// The guest continues on the other side, or nowhere. The instance here stops, and its output is never
+        /// released.
         void end();
     }
 
@@ -89,7 +90,7 @@ public final class Pair {
     /// When the guest was last given away.
     private long given = Long.MIN_VALUE;
 
-    /// Since when this side itself is awake: who froze, or had no processor, listens first.
+    /// Since when this side has been running: after a freeze or CPU starvation, it listens first.
     private long awake = Long.MIN_VALUE / 2;
 
     private long ticked = Long.MIN_VALUE / 2;
@@ -100,9 +101,9 @@ public final class Pair {
     /// Until when the winner keeps the fence.
     private long keepsFence = Long.MAX_VALUE;
 
-    /// @param patience for how long the other may be silent, on a link of short delay
+    /// @param patience the timeout for the other side, on a low-latency link
     /// @param answered a time at which the other surely had not gone on; [Long#MIN_VALUE] if none is known
-    /// @param isUsable whether a guest can go on from what this side has
+    /// @param isUsable whether a guest can resume from this side's state
     public Pair(long patience, long answered, BooleanSupplier isUsable, Effects effects) {
         this.patience = patience;
         this.answered = answered;
@@ -123,18 +124,18 @@ public final class Pair {
         return state == State.ENDED;
     }
 
-    /// Whether the other is silent for too long, and this side may not go on without it: only the other can help.
+    /// Whether the other side has timed out and this side may not continue alone: only the other side can resolve that.
     public boolean isStranded() {
         return state == State.TOGETHER && (isLate || given >= answered);
     }
 
-    /// Whether this side went on by the fence and has it still. The guest can have no other backup so long: that could
-    /// not take it.
+    /// Whether this side continued by the fence and still holds it. Until then the guest can have no new backup, which
+    /// could not acquire the fence.
     public boolean keepsFence() {
         return keepsFence != Long.MAX_VALUE;
     }
 
-    /// To go on alone, with the other's consent or, if it is silent, by the fence.
+    /// Requests to continue alone: with the other side's consent or, if that is unreachable, by the fence.
     public void keep() {
         wish(Wish.KEEP);
     }
@@ -144,12 +145,12 @@ public final class Pair {
         wish = now;
     }
 
-    /// Has the other go on. This side's guest is paused, and all that it has was acknowledged.
+    /// Hands the guest over to the other side. This side's guest is paused, and all its state was acknowledged.
     public void give() {
         wish(Wish.GIVE);
     }
 
-    /// Goes on alone because people say that the other never will.
+    /// Continues alone because an operator asserts that the other side never will.
     public void insist() {
         if (state == State.TOGETHER) {
             goOn();
@@ -267,12 +268,12 @@ public final class Pair {
         effects.goOn();
     }
 
-    /// That this side goes on is on its disk.
+    /// The decision that this side continues is persisted.
     public void wentOn() {
         state = State.ALONE;
     }
 
-    /// It cannot go on after all, and was not heard: the other may.
+    /// This side failed to resume and released no output, so the other side may continue.
     public void couldNot() {
         state = State.ENDED;
         if (keepsFence()) {

@@ -1,3 +1,3 @@
-/// Two nodes that have one guest between them, and which of them goes on when the other is silent:
+/// Decides which of the two nodes of a replicated guest continues when the other is unreachable:
 /// [network.mycelium.ram.core.pair.Pair].
 package network.mycelium.ram.core.pair;

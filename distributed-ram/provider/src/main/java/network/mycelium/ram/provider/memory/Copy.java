@@ -13,7 +13,7 @@ import network.mycelium.ram.core.message.Content;
 import network.mycelium.ram.core.message.Content.Run;
 import network.mycelium.ram.core.message.PieceCodec;
 
-/// Changes the machine that waits to go on with a guest. One thread at a time.
+/// Applies changes to the standby VM. Not thread-safe.
 public final class Copy implements AutoCloseable {
     /// Bytes of the devices' state at most.
     private static final int MAX_DEVICES = 64 << 20;

@@ -14,7 +14,7 @@ import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 
-/// The few calls of Linux that the JDK has not. Safe from any thread.
+/// The few Linux system calls that the JDK lacks. Thread-safe.
 @SuppressWarnings("restricted")
 public final class Linux {
     private static final Linker LINKER = Linker.nativeLinker();
@@ -39,7 +39,7 @@ public final class Linux {
             LINKER.defaultLookup().findOrThrow("malloc"), FunctionDescriptor.of(ADDRESS, JAVA_LONG));
     private static final MethodHandle FREE =
             LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow("free"), FunctionDescriptor.ofVoid(ADDRESS));
-    /// CLOCK_BOOTTIME: nobody sets it, and it goes on while the machine sleeps.
+    /// CLOCK_BOOTTIME: it cannot be set, and it advances while the host is suspended.
     private static final int ELAPSED = 7;
 
     private Linux() {}

@@ -45,8 +45,8 @@ public final class Line implements AutoCloseable {
         return salt;
     }
 
-    /// The backup's end. Whoever is between could open a stream again as it was opened before: so the backup has a salt
-    /// of its own for what it sends, and tells it first.
+    /// The backup's end. A relay could replay the opening of a stream, so the backup uses its own salt for what it
+    /// sends, and sends that salt first.
     ///
     /// @param key of the session
     /// @param salt with which the stream was opened; empty if it is straight

@@ -11,8 +11,8 @@ import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.Opening;
 
-/// Carries the pieces of other nodes' guests between them. It holds [#BUFFER] bytes of each direction of a stream: who
-/// sends faster waits. Safe from any thread.
+/// Relays the pieces of guests between other nodes. It buffers [#BUFFER] bytes for each direction of a stream; a faster
+/// sender waits. Thread-safe.
 public final class Relay {
     private static final Logger LOG = System.getLogger(Relay.class.getName());
     private static final int BUFFER = 64 << 10;

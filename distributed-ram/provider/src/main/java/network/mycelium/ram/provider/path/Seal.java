@@ -28,7 +28,7 @@ final class Seal {
     private ByteBuffer sealed = ByteBuffer.allocate(0);
 
     /// @param direction 0 to the backup, 1 from it
-    /// @param salts of this stream; who seals must have made one by chance for it, else a nonce serves twice
+    /// @param salts of this stream; the sealing side must have generated one at random, or a nonce is reused
     Seal(byte[] secret, int direction, byte[]... salts) {
         try {
             var mac = Mac.getInstance("HmacSHA256");

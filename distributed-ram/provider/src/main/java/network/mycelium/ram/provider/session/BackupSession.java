@@ -36,9 +36,9 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     private static final int TIMES_MEMORY = 2;
     /// What the guest writes to its disk in an epoch, and what waited for this node when the epoch was to end.
     private static final long DISK = 2 * Sending.LARGE;
-    /// So long after it was last well with the primary, nobody else has started the guest anew.
+    /// For this long after the primary was last healthy, no other node has restarted the guest.
     private static final long FRESH = 5_000_000;
-    /// By then the primary has gone on alone, or the guest was started anew: the copy is given up.
+    /// By then the primary has continued alone, or the guest was restarted, so the standby is discarded.
     private static final long STALE = 30_000_000;
 
     private final SessionContext node;
@@ -59,7 +59,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
     /// When a question was put to which the primary said that it has not gone on alone.
     private long together = Linux.micros();
 
-    /// @param standby is closed with this, unless the guest goes on in it
+    /// @param standby is closed with this session, unless the guest resumes in it
     public BackupSession(SessionContext node, Begin begin, PeerId primary, Standby standby) throws IOException {
         this.node = node;
         this.begin = begin;
@@ -78,7 +78,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
         return this;
     }
 
-    /// Waits while an epoch is applied: half of one is nothing to go on from.
+    /// Waits while an epoch is applied, because a guest cannot resume from half of one.
     private boolean isUsable() {
         synchronized (backup) {
             return backup.isUsable();
@@ -254,7 +254,7 @@ public final class BackupSession implements Side, Backup.Effects, Pair.Effects {
 
     /// Changes the copy no more.
     ///
-    /// @return whether a guest can go on from it
+    /// @return whether a guest can resume from it
     private boolean over() {
         isOver = true;
         questions.close();

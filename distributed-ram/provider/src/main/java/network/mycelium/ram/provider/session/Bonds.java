@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.PeerId;
 
-/// Which guests of this node may go on elsewhere, on its disk: guests outlive the node's process. Safe from any thread.
+/// Records on disk which guests of this node may fail over, because guests outlive the node's process. Thread-safe.
 public final class Bonds {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 

@@ -16,7 +16,7 @@ import network.mycelium.ram.provider.memory.Packer;
 final class DiskChanges implements GuestDisk.Changes {
     private static final int BLOCK = 64 << 10;
 
-    /// Takes parts of the epoch that goes on.
+    /// Receives parts of the current epoch.
     interface Epoch {
         /// Waits while one ends, and while there is no room.
         void add(NativeBytes part) throws IOException;

@@ -53,7 +53,7 @@ final class Epochs {
     }
 
     void start() {
-        // A platform thread: virtual ones wait where others keep all processors busy, and the guest stands meanwhile.
+        // A platform thread: a virtual one would wait while all CPUs are busy, with the guest paused.
         Thread.ofPlatform().daemon().name("epochs of " + guest.name()).start(this::run);
     }
 
@@ -220,7 +220,7 @@ final class Epochs {
         isPaused = true;
     }
 
-    /// The guest goes on here after all.
+    /// The guest continues here after all.
     void resume() {
         if (isPaused) {
             try {

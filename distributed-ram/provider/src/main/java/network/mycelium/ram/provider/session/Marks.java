@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.files.AtomicFiles;
 
-/// In which sessions this node went on alone, on its disk: the other node may ask after any time. Safe from any thread.
+/// Records on disk the sessions in which this node continued alone, because the other node may ask at any later time.
+/// Thread-safe.
 public final class Marks {
     /// The latest ones. Each stands for a node that failed.
     private static final int MOST = 10_000;

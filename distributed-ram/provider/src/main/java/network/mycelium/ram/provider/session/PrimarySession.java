@@ -38,7 +38,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     private final GuestFence fence;
     private final Epochs epochs;
     private Pair pair;
-    /// When it is tried again to write down that it goes on.
+    /// When to retry persisting the decision to continue.
     private long writesAgain = Long.MAX_VALUE;
 
     private boolean isOver;
@@ -66,14 +66,13 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     /// Begins to copy.
     public synchronized PrimarySession start() {
         sending.start();
-        // Platform threads: virtual ones wait where others keep all processors busy, and the other node hears nothing
-        // then.
+        // Platform threads: virtual ones would wait while all CPUs are busy, and the other node would time out.
         Thread.ofPlatform().daemon().name("session of " + guest.name()).start(this::watch);
         epochs.start();
         return this;
     }
 
-    /// Goes on with a session of which this process knows nothing more: the guest may have gone on elsewhere.
+    /// Resumes a session from before this process started: the guest may have failed over.
     public synchronized PrimarySession reclaim() {
         guest.output().hold();
         state = "waits for the backup";
@@ -114,7 +113,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     @Override
     public void ends(long now) throws IOException {
         if (pair == null) {
-            // From here on the backup may have a state to go on from.
+            // From here on, the backup may have a state to resume from.
             node.bonds().add(guest.name(), begin.session(), backup);
             pair = new Pair(timeoutMicros(), now, () -> true, this);
             questions.start();
@@ -127,12 +126,12 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         state = "protected";
     }
 
-    /// It cannot go on: the guest is gone, or cannot be paused.
+    /// The session cannot continue: the guest is gone, or cannot be paused.
     ///
-    /// @param hasFailed whether nobody meant that: then the backup goes on, as it does when this side has nothing
+    /// @param hasFailed whether that was unintended: the backup then takes over, as when this side has no state
     synchronized void broken(String why, boolean hasFailed) {
         boolean hasCopy = !isOver && pair != null && pair.isTogether() && sending.committed() > 0;
-        // One that may not run was ended by its watchdog, and its copy has no right to go on either.
+        // A guest that may not run was killed by its watchdog, and its standby may not resume either.
         if (hasFailed && hasCopy && owner.mayRun()) {
             LOG.log(Level.WARNING, "{0} has failed on this node and fails over to its standby: {1}", guest.name(), why);
             pair.couldNot();
@@ -168,7 +167,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         stop();
     }
 
-    // Who goes on.
+    // Negotiates which side continues.
 
     @Override
     public void ask(Ask ask) {
@@ -206,7 +205,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
         owner.moved();
     }
 
-    /// The guest goes on here, and is heard.
+    /// The guest continues here, and its output is released.
     private void finish() {
         over();
         guest.disk().tellNobody();

@@ -16,12 +16,12 @@ final class Progress {
     private long bytes;
     private long lag;
 
-    /// Something belongs to the epoch that goes on.
+    /// Counts data towards the current epoch.
     void add(int size) {
         bytes += size;
     }
 
-    /// Of the epoch that goes on.
+    /// Of the current epoch.
     long bytes() {
         return bytes;
     }

@@ -14,15 +14,15 @@ import network.mycelium.ram.provider.memory.NativeBytes;
 import network.mycelium.ram.provider.path.Carrier;
 import network.mycelium.ram.provider.path.Target;
 
-/// The epochs of a guest on their way to its backup. Whoever makes them waits here, where nobody can take more. Guarded
-/// by the session's lock.
+/// The epochs of a guest in transit to its backup. The producer blocks here under backpressure. Guarded by the
+/// session's lock.
 final class Sending implements Primary.Effects, AutoCloseable {
     /// Bytes of an epoch from which it ends as soon as it can: the backup must have room for all of it.
     static final long LARGE = 64 << 20;
 
     /// Hears with the lock how it goes.
     interface Listener {
-        /// A backup can go on from the epoch that is about to end, and from each after it.
+        /// A backup can resume from the epoch that is about to end, and from each later one.
         void ends(long now) throws IOException;
 
         /// The backup has all that the guest sent up to this mark.
@@ -100,7 +100,7 @@ final class Sending implements Primary.Effects, AutoCloseable {
         }
     }
 
-    /// A part of the epoch that goes on.
+    /// Adds a part to the current epoch.
     void add(NativeBytes part) throws IOException {
         synchronized (lock) {
             carrier.awaitRoom();

@@ -5,7 +5,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.ram.core.pair.Answer;
 import network.mycelium.ram.core.pair.Ask;
 
-/// One side of a session. Safe from any thread.
+/// One side of a session. Thread-safe.
 public interface Side extends AutoCloseable {
     PeerId other();
 

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import network.mycelium.ipfs.store.Fingerprints;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// Which blocks were met, by 64 bits of their hashes. Who makes two blocks that agree in
-/// them spoils an archive of these blocks alone, and whoever reads that sees that one is missing. For one thread.
+/// The visited blocks, by 64 bits of their hashes. A crafted collision spoils only an archive of the colliding blocks,
+/// and its reader notices the missing one. Not thread-safe.
 final class SeenBlocks {
     static final int MAX = 1 << 20;
 

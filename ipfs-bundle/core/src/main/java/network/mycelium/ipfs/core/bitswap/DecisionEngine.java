@@ -36,7 +36,7 @@ public final class DecisionEngine {
     private final Map<PeerId, Wantlist> lists = new HashMap<>();
     private final Map<Multihash, Set<Wantlist.Entry>> awaited = new HashMap<>();
 
-    /// The turn of whoever was served last.
+    /// The turn of the peer that was served last.
     private long clock;
 
     /// What to send next.
@@ -164,7 +164,7 @@ public final class DecisionEngine {
         lists.values().removeIf(list -> list.isEmpty() && list.outstanding == 0 && list.restsUntil <= now);
     }
 
-    /// Its turn may be forgotten, for it begins anew with that of the others.
+    /// Its turn can be forgotten, because it restarts at the current turn.
     private void removeIfIdle(Wantlist list) {
         if (list.isEmpty() && list.outstanding == 0 && list.restsUntil == Long.MIN_VALUE) {
             lists.remove(list.peer);

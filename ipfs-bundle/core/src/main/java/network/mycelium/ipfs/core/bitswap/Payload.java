@@ -9,7 +9,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.libp2p.multiformats.Varint;
 
-/// A block as it is sent: without its digest, so that whoever gets it must compute that, and cannot be deceived.
+/// A block as it is sent: without its digest, so that the receiver must compute it and cannot be deceived.
 ///
 /// @param prefix version, codec, hash function and length of the digest as varints. Bitswap 1.0.0 has none: there all
 ///     is dag-pb and SHA-256

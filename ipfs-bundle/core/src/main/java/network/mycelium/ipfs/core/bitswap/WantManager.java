@@ -21,7 +21,7 @@ import network.mycelium.support.rate.Backoff;
 /// what none of these has; then others are looked for. Who is silent, slow or sends something else rests, and its
 /// blocks are asked of others. Times are in nanoseconds.
 ///
-/// @param <S> whoever wants blocks that belong together
+/// @param <S> a session that requests related blocks
 public final class WantManager<S> {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     /// Connected peers have this time before others are looked for.

@@ -19,8 +19,8 @@ import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.libp2p.multiformats.Varint;
 
-/// Reads a CAR of version 1 or 2, block by block, and checks each against its name. Of version 2 the blocks alone are
-/// read, not the index. One thread at a time; whoever gave the stream closes it.
+/// Reads a CAR of version 1 or 2 block by block, and verifies each against its CID. The index of version 2 is not read.
+/// Not thread-safe. The caller closes the stream.
 public final class CarReader {
     private static final int MAX_HEADER = 1 << 20;
     private static final int MAX_CID = 168;

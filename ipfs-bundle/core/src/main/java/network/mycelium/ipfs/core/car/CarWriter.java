@@ -13,7 +13,7 @@ import network.mycelium.ipfs.core.ipld.Ipld.Items;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Varint;
 
-/// Writes a CAR of version 1. One thread at a time; whoever gave the stream closes it.
+/// Writes a CAR of version 1. Not thread-safe. The caller closes the stream.
 public final class CarWriter {
     private final OutputStream out;
     private long written;

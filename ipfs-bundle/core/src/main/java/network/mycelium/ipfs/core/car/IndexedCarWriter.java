@@ -17,9 +17,9 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.libp2p.multiformats.Varint;
 
-/// Writes a CAR of version 2: the blocks as version 1 has them, then an index by which one is found without reading
-/// the others. The index is of the format `MultihashIndexSorted`, which go-car makes and reads. It has some 60 bytes of
-/// memory for each block. One thread at a time; whoever gave the stream closes it.
+/// Writes a CAR of version 2: the blocks as in version 1, then an index for random access. The index has the format
+/// `MultihashIndexSorted`, which go-car writes and reads. It uses about 60 bytes of memory per block. Not thread-safe.
+/// The caller closes the stream.
 public final class IndexedCarWriter {
     private static final byte[] VERSION = HexFormat.of().parseHex("0aa16776657273696f6e02");
     /// Version, characteristics, three numbers.

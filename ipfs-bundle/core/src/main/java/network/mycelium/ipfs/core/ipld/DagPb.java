@@ -20,7 +20,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 /// @param data not copied
 public record DagPb(List<Link> links, Optional<byte[]> data) {
     /// @param name what it is called here; missing is not empty
-    /// @param size of all blocks below it, as whoever wrote it says
+    /// @param size of all blocks below it, as its author declares
     public record Link(Cid cid, Optional<String> name, OptionalLong size) {
         public static Link of(Cid cid, String name, long size) {
             return new Link(cid, Optional.of(name), OptionalLong.of(size));

@@ -11,7 +11,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.support.cdc.FastCdc;
 
-/// How files are cut. Whoever cuts alike gets the same names for them.
+/// How files are split into chunks. The same chunking gives the same CIDs.
 ///
 /// @param byContent whether cuts follow from the content: see [FastCdc]
 /// @param size bytes of each piece; if they follow from the content, of most: a power of two
@@ -52,7 +52,7 @@ public record Chunking(boolean byContent, int size) {
         return new Chunking(parts.group(1).equals("fastcdc"), Integer.parseInt(parts.group(2)));
     }
 
-    /// Begins to cut a file. Whoever gave the stream closes it.
+    /// Starts to split a file. The caller closes the stream.
     public Chunker cut(InputStream content) {
         return byContent ? new FastCdc(content, size, GEAR)::next : () -> piece(content);
     }

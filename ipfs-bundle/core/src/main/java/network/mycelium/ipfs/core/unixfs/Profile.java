@@ -3,7 +3,7 @@ package network.mycelium.ipfs.core.unixfs;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
-/// How files and directories become blocks: whoever uses the same one gets the same names (IPIP-0499).
+/// How files and directories become blocks. The same profile gives the same CIDs (IPIP-0499).
 ///
 /// @param version of the CIDs
 /// @param chunk bytes of content in a leaf

@@ -17,8 +17,8 @@ import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
-/// Reads files and directories, whoever made them. What a block says of those below it is checked when they are read:
-/// a file gives exactly the bytes that its first block promised, or fails. Safe from any thread if the source is.
+/// Reads untrusted files and directories. What a block declares about its children is verified when they are read: a
+/// file yields exactly the bytes that its root declares, or fails. Thread-safe if the source is.
 public final class UnixFsReader {
     /// A file of 2^60 bytes has eight levels, and a trie as many.
     private static final int MAX_DEPTH = 64;

@@ -10,8 +10,8 @@ import network.mycelium.identity.Rendezvous;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// Which members keep which part of the index: the last byte of a hash is the part, and rendezvous hashing chooses its
-/// keepers, so that every member comes to the same ones. Safe from any thread.
+/// Assigns the partitions of the index to members. The last byte of a hash is its partition, and rendezvous hashing
+/// gives every member the same assignment. Thread-safe.
 final class Keepers {
     /// Who is told of a block.
     static final int TOLD = 3;

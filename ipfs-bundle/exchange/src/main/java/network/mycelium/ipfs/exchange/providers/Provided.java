@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// The blocks that this node tells of, and whom it told. Times are in nanoseconds. Safe from any thread.
+/// The blocks that this node announces, and to which members. Times are in nanoseconds. Thread-safe.
 final class Provided {
     static final int MAX = 65_536;
     /// What is not said to be here again meanwhile is told no more, as in the DHT (libp2p/specs, kad-dht).

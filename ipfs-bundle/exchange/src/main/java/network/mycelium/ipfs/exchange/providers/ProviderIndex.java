@@ -29,13 +29,13 @@ import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.support.loop.ControlLoop;
 
-/// Finds blocks inside a network: three living members keep each part of the index, see [Keepers]. They are told of a
-/// block again before they forget it, and others are told when they change. Safe from any thread.
+/// Finds blocks inside a network. Three live members store each partition of the index, see [Keepers]. A block is
+/// announced again before its record expires, and when these members change. Thread-safe.
 ///
 /// | bound | value | at the bound |
 /// |---|---|---|
-/// | blocks that this node tells of | 65,536; 48 hours after it last said so | refused: tell of roots only |
-/// | records that it keeps for others | 32,768, 16 providers of a block | the oldest of whoever has the most goes |
+/// | blocks that this node announces | 65,536; 48 hours after the last announcement | refused: announce only roots |
+/// | records that it keeps for others | 32,768, 16 providers of a block | the provider with the most loses its oldest |
 /// | a request | 1,000 blocks, 128 KiB, 5 s | refused |
 public final class ProviderIndex implements ContentRouting, AutoCloseable {
     /// What members speak about this.

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// The part of the index that this node keeps. Each record lasts an hour; of 32,768 records the oldest go of whoever
-/// has the most. Times are in nanoseconds. One thread at a time.
+/// This node's part of the index. A record expires after an hour. At 32,768 records, the provider with the most loses
+/// its oldest. Times are in nanoseconds. Not thread-safe.
 final class ProviderTable {
     static final int MAX = 32_768;
     static final long LIFETIME = TimeUnit.HOURS.toNanos(1);

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// The small blocks that were asked for last, so that what many want is read from the disk once. Safe from any thread.
+/// A cache of recently requested small blocks, so that popular ones are read from disk once. Thread-safe.
 public final class HotBlocks {
     /// A larger one costs more to send than to read.
     private static final int MAX_BLOCK = 256 << 10;

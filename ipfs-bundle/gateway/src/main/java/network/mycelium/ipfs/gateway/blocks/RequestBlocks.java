@@ -24,7 +24,7 @@ public final class RequestBlocks implements BlockSource, AutoCloseable {
     private final Set<Multihash> refused;
     private Optional<Session> session = Optional.empty();
 
-    /// @param patience how long a block is waited for; zero if only this node's are wanted
+    /// @param patience the timeout for a block; zero reads only local blocks
     /// @param refused what this node does not give, wherever it is part of
     public RequestBlocks(HotBlocks hot, Exchange exchange, Duration patience, Set<Multihash> refused) {
         this.hot = hot;

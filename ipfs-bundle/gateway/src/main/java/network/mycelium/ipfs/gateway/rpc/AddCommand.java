@@ -26,7 +26,7 @@ import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
 import network.mycelium.support.http.HttpException;
 import network.mycelium.support.http.Query;
 
-/// `add`: files and folders, as they arrive. A folder is made when the first file comes that is not in it.
+/// `add`: files and directories, as they arrive. A directory is completed when the first file outside it arrives.
 record AddCommand(Content content) implements Command {
     private static final long PROGRESS = 256 << 10;
     private static final int MAX_LINK = 4_096;
@@ -80,7 +80,7 @@ record AddCommand(Content content) implements Command {
                 : options.withChunking(Chunking.parse(chunker.get().equals("default") ? "size-262144" : chunker.get()));
     }
 
-    /// A folder that may still get entries.
+    /// A directory that may still get entries.
     private record Folder(String path, String name, DirectoryBuilder builder) {}
 
     private static final class Upload {
@@ -154,7 +154,7 @@ record AddCommand(Content content) implements Command {
             }
         }
 
-        /// Opens folders as far as they are not.
+        /// Opens the directories that are not open yet.
         private void enter(List<String> names, Metadata metadata) throws IOException {
             leaveTo(String.join("/", names));
             for (int depth = way.size(); depth < names.size(); depth++) {
@@ -164,7 +164,7 @@ record AddCommand(Content content) implements Command {
             }
         }
 
-        /// Completes all folders that this one is not in.
+        /// Completes all directories that are not ancestors of this path.
         private void leaveTo(String path) throws IOException {
             while (!way.isEmpty() && !(path + "/").startsWith(way.peek().path() + "/")) {
                 Folder folder = way.pop();

@@ -4,6 +4,6 @@ import java.io.IOException;
 
 /// What a path below `/api/v0` does.
 interface Command {
-    /// @throws IOException with what went wrong, for whoever gave the command
+    /// @throws IOException with a message for the client
     void run(Call call) throws IOException;
 }

@@ -102,7 +102,7 @@ record FileCommands(Content content) {
 
             @Override
             public void close() throws IOException {
-                // The answer is completed by whoever serves it.
+                // The server completes the response.
                 finish();
                 def.end();
             }

@@ -22,7 +22,7 @@ record NodeCommands(RpcNode node) {
     /// Of Kubo, whose commands these are: its tools ask for it to know what a node can do.
     private static final String KUBO_VERSION = "0.40.1";
 
-    /// Of Kubo's folder on the disk, which there is none of here. Its tools compare it with the one they know.
+    /// The version of Kubo's repository, which this node does not have. Kubo's tools compare it with their own.
     private static final String REPO_VERSION = "18";
 
     Map<String, Command> all() {

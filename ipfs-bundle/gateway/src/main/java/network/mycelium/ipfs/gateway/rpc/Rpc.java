@@ -12,11 +12,11 @@ import network.mycelium.support.http.HttpException;
 import network.mycelium.support.http.HttpRequest;
 import network.mycelium.support.http.WebServer;
 
-/// Does what the command line of Kubo asks of a node, at `/api/v0`. Whoever reaches it may add, read and remove all, so
-/// it listens on this machine alone, takes POST alone, and refuses what the pages of others send through a browser.
+/// Serves the RPC API of Kubo's command line at `/api/v0`. Every client may add, read and remove all content, so it
+/// listens only on this host, accepts only POST, and refuses cross-origin requests of browsers.
 ///
-/// Errors are told as Kubo does. The JDK's server has no trailers, so an error amid values is one value more, and an
-/// error amid bytes ends them early. Safe from any thread.
+/// Errors have Kubo's format. The JDK's server has no trailers, so an error in a stream of values is one more value,
+/// and an error in a stream of bytes ends it early. Thread-safe.
 public final class Rpc implements WebServer.Handler {
     private static final Set<String> HERE = Set.of("127.0.0.1", "localhost", "[::1]");
 

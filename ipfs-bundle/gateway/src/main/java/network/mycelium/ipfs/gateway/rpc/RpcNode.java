@@ -9,5 +9,5 @@ import network.mycelium.libp2p.Host;
 /// What commands work on.
 ///
 /// @param agent what this node calls itself, such as `mycelium/1.0.0`
-/// @param patience how long a block is waited for, if the command does not say it
+/// @param patience the timeout for a block, unless the command sets one
 public record RpcNode(Content content, BlockStore store, Pins pins, Host host, String agent, Duration patience) {}

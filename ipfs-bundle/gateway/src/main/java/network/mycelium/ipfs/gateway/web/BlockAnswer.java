@@ -69,7 +69,7 @@ record BlockAnswer(Asked asked, Place found) {
                 !format.label().endsWith("json"));
     }
 
-    /// A file, or a directory with all in it. Whoever unpacks it gets one entry, called as the path ends.
+    /// A file or a directory tree. The archive has one top-level entry, named like the end of the path.
     private void tar() throws IOException {
         whole();
         Cid cid = found.cid();

@@ -43,7 +43,7 @@ public final class Gateway implements WebServer.Handler {
 
     @Override
     public void handle(HttpRequest request) throws IOException {
-        // Whoever knows a CID may read it, from whatever page: nothing here depends on who asks.
+        // Any origin may read a CID: no response depends on the client's identity.
         request.set("Access-Control-Allow-Origin", "*");
         switch (request.method()) {
             case "GET", "HEAD" -> read(request);

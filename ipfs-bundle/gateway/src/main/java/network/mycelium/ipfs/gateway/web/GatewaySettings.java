@@ -6,7 +6,7 @@ import network.mycelium.libp2p.multiformats.Multihash;
 
 /// What a gateway gives.
 ///
-/// @param patience how long a block is waited for that is not here; zero if only what is here is given
+/// @param patience the timeout for fetching a block; zero serves only local blocks
 /// @param memory bytes for small blocks that many ask for
 /// @param entries of a directory that its page shows at most
 /// @param refused hashes of blocks that are given to nobody, also as a part of something else

@@ -19,7 +19,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// Gets bundles as files of IPFS, from whoever has them: see [BundleDag]. Who asks checks the digest.
+/// Fetches bundles from peers as IPFS files: see [BundleDag]. The caller verifies the digest.
 @Component(
         service = {},
         immediate = true,

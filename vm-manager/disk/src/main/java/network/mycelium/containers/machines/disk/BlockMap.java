@@ -13,7 +13,7 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.SteadyFile;
 import network.mycelium.ram.GuestDisk.Range;
 
-/// Which blocks of a disk are no longer the image's. Safe from any thread.
+/// Which blocks of a disk are no longer the image's. Thread-safe.
 ///
 /// The file has the map twice, a bit a block. The first is changed with each new block, before the guest hears that it
 /// was written: it is right as long as the machine runs, whatever becomes of this process. After a power cut nobody

@@ -18,7 +18,7 @@ import network.mycelium.ram.GuestDisk;
 /// What was written survives the end of this process at any moment. What was written before the last [#flush] survives
 /// a power cut; of later writes a power cut leaves each sector old or new, as on any disk.
 ///
-/// Threading: safe from any thread. Writes take turns; reads do not wait for them.
+/// Thread-safe. Writes are serialized; reads do not wait for them.
 public final class Disk implements GuestDisk, AutoCloseable {
     /// Its map then takes 16 MiB of memory.
     public static final long LARGEST = 512L << 30;
@@ -61,11 +61,11 @@ public final class Disk implements GuestDisk, AutoCloseable {
         this.extents = new Extents(folder.resolve(DATA));
     }
 
-    /// Opens what stands in a folder, or makes it there.
+    /// Opens the disk in a directory, or creates it there.
     ///
     /// @param image its first content; zeros follow, if the disk is larger
     /// @param folder of this disk alone, which one process uses at a time
-    /// @param bytes its size; a smaller disk in the folder grows to it
+    /// @param bytes its size; a smaller disk in the directory grows to it
     /// @throws IOException in one line for people, if it is another disk, or damaged
     public static Disk open(Path image, Path folder, long bytes) throws IOException {
         return open(image, folder, bytes, Files.readString(BOOT).strip());
@@ -175,7 +175,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
         }
     }
 
-    /// @throws IOException also if whoever hears of changes failed: the disk is changed then all the same
+    /// @throws IOException also if a change listener failed; the disk is changed in that case
     public void write(long offset, ByteBuffer from) throws IOException {
         check(offset, from.remaining());
         change(() -> put(offset, from.duplicate()), hearing -> hearing.written(offset, from.asReadOnlyBuffer()));
@@ -232,7 +232,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
 
     /// Has all that was written before survive a power cut. Costs nothing if nothing was written since the last time.
     ///
-    /// After a failure nobody knows what the disk has, so all further calls fail, until this is opened anew.
+    /// After a failure the disk's content is unknown, so all further calls fail until it is reopened.
     public void flush() throws IOException {
         flushing.lock();
         try {
@@ -262,7 +262,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
 
     /// Fixes what was written until this moment, to be copied while the disk changes.
     ///
-    /// @param folder must not be there yet
+    /// @param folder must not exist yet
     /// @throws IOException also while another copy is made
     public DiskCopy keep(Path folder) throws IOException {
         writing.lock();

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.Lock;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.SteadyFile;
 
-/// What was written to a disk until one moment, on its way into a folder. The disk changes meanwhile: what is about to
-/// be replaced is copied before.
+/// A point-in-time copy of a disk's writes into a directory. The disk may change meanwhile: blocks are copied before
+/// they are overwritten.
 ///
 /// One thread finishes and closes it.
 public final class DiskCopy implements AutoCloseable {
@@ -63,7 +63,7 @@ public final class DiskCopy implements AutoCloseable {
         return copy;
     }
 
-    /// Some blocks are about to change. If they cannot be copied there will be no copy; the disk goes on.
+    /// Copies blocks that are about to change. If that fails, the copy fails, but the disk keeps working.
     void save(int from, int end) {
         for (int first = left.nextSetBit(from); first >= 0 && first < end; first = left.nextSetBit(first)) {
             int next = Math.min(Math.min(left.nextClearBit(first), end), first + PART);
@@ -96,8 +96,7 @@ public final class DiskCopy implements AutoCloseable {
         return length;
     }
 
-    /// Copies the rest. When this returns the folder is there, for [Disk#open] with the same image, and survives a
-    /// power cut.
+    /// Copies the rest. On return the directory is durable, and [Disk#open] accepts it with the same image.
     ///
     /// @return bytes that were copied; none where the file system shares them
     public long finish() throws IOException {

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 
-/// What file systems of Linux do with whole parts of files, and Java has no call for. Safe from any thread.
+/// Linux file system operations on ranges of files, for which Java has no API. Thread-safe.
 @SuppressWarnings("restricted")
 final class Extents implements AutoCloseable {
     private static final Linker LINKER = Linker.nativeLinker();

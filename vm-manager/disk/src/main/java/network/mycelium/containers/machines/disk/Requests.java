@@ -21,7 +21,7 @@ final class Requests implements Runnable {
 
     /// How much of a large one is in memory at once.
     private static final int PART = 1 << 18;
-    /// How many go on at once, each with a buffer of its own. Further ones wait in the socket.
+    /// The number of concurrent requests, each with its own buffer. Further ones wait in the socket.
     private static final int TOGETHER = 8;
 
     private static final Logger LOG = System.getLogger(Requests.class.getName());

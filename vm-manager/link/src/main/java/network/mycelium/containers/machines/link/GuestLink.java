@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import network.mycelium.ram.GuestOutput;
 
-/// The network cable of one virtual machine: QEMU's `-netdev stream,server=on` on a socket of the file system. This end
-/// is all that the machine has for a network. Connects by itself, and again when either end was started anew.
+/// The network link of one VM: QEMU's `-netdev stream,server=on` on a Unix socket. It is the VM's only network. It
+/// connects automatically, and reconnects when either end restarts.
 ///
-/// What the machine sends waits while it is held back; at a bound QEMU waits, too. What comes for a machine that takes
-/// nothing is dropped at a bound, as networks do. Safe from any thread.
+/// Outgoing frames are buffered while output is held; at the limit, QEMU blocks too. Incoming frames for a VM that does
+/// not read are dropped at a limit, as on a real network. Thread-safe.
 public final class GuestLink implements GuestOutput, AutoCloseable {
     private static final Logger LOG = System.getLogger(GuestLink.class.getName());
     private static final Duration AGAIN = Duration.ofMillis(50);
@@ -115,7 +115,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
                 // Until it takes no more.
             }
         } catch (IOException e) {
-            // Reading finds the same, and connects anew.
+            // The reader sees the same failure and reconnects.
             LOG.log(Level.DEBUG, "Cannot send frames to {0}: {1}", socket, e.getMessage());
             out.position(out.limit());
         }

@@ -6,7 +6,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import network.mycelium.ram.GuestOutput;
 
-/// What a machine has sent and nobody may see yet. Safe from any thread; packets leave in the order in which they came.
+/// Buffers the output of a VM that may not be released yet. Thread-safe; packets leave in the order of their arrival.
 final class OutputBuffer implements GuestOutput {
     /// From here on the machine's sending waits.
     static final int MOST = 4 << 20;

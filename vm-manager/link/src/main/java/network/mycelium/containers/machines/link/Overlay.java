@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 /// The network of virtual machines, as this node has a part in it. Packets go between the machines here, this host
 /// through a [Tun], and other nodes.
 ///
-/// Each packet is led by what is known at that moment of who has its address, so a virtual machine that goes on
-/// elsewhere keeps its address and its connections. Safe from any thread.
+/// Each packet is routed to the current owner of its address, so a VM that fails over keeps its address and its
+/// connections. Thread-safe.
 public final class Overlay implements AutoCloseable {
     /// What streams between nodes speak (docs/protocols/packets.md).
     public static final String PROTOCOL = "/mycelium/packets/1";
@@ -177,8 +177,8 @@ public final class Overlay implements AutoCloseable {
         return queue;
     }
 
-    /// Takes what another node sends, until the stream ends. That node knows nothing of the network here: its stream
-    /// goes on when this one was closed, and another one has begun.
+    /// Receives packets from another node until the stream ends. The stream outlives this overlay if that is closed and
+    /// replaced, because the sender does not know about it.
     ///
     /// @param current has the next packet; gives null while there is none, and packets are dropped
     /// @throws IOException if the stream breaks, or has anything else than packets

@@ -73,7 +73,7 @@ final class Packet {
 
     /// Counts one more node that it passes.
     ///
-    /// @return whether it may go on
+    /// @return whether the packet may be forwarded
     static boolean hop(ByteBuffer packet) {
         int at = packet.position();
         int hops = packet.get(at + 8) & 0xff;

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /// The Ethernet of one virtual machine, on which there is nobody but its node. For one thread at a time.
 final class Segment {
     static final int HEADER = 14;
-    /// The node's card is the same on all nodes, so the machine need not learn it anew when it moves.
+    /// The node's MAC address is the same on all nodes, so a VM need not learn it again when it moves.
     private static final long NODE = 0x026d_6e6f_6465L;
 
     private static final long ALL = 0xffff_ffff_ffffL;

@@ -153,7 +153,7 @@ public final class Chooser {
         standing.closed();
     }
 
-    /// Whether a connection to it may go on as far as this node knows: it is there, and its node lives.
+    /// Whether a connection to the replica may stay open: as far as this node knows, it exists and its node is alive.
     public synchronized boolean isThere(Replica replica) {
         return !lost.contains(replica.node())
                 && service.replicas().stream().anyMatch(other -> identity(other).equals(identity(replica)));

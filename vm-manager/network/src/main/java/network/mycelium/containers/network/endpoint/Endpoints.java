@@ -26,7 +26,7 @@ import network.mycelium.containers.network.pump.Buffers;
 import network.mycelium.containers.network.pump.Pump;
 import network.mycelium.support.loop.ControlLoop;
 
-/// The addresses of all services on this node. Whoever connects to one is connected to a replica, wherever that is.
+/// The addresses of all services on this node. A client that connects to one is proxied to a replica on any node.
 ///
 /// The addresses must be local ones: the bridge's `NodeNetwork` makes them so.
 ///

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 
-/// The state of a machine's processors and devices, out of one QEMU and into another: its own migration, which leaves
-/// out the memory, over a socket in the machine's folder.
+/// Transfers the state of a VM's CPUs and devices from one QEMU to another. It uses QEMU's migration without the
+/// memory, over a socket in the VM's directory.
 final class DeviceState {
     /// Usual ones have some 300 KB.
     private static final int LARGEST = 64 << 20;
@@ -25,7 +25,7 @@ final class DeviceState {
 
     private DeviceState() {}
 
-    /// @param qemuProcess stands still
+    /// @param qemuProcess must be paused
     static byte[] take(QemuProcess qemuProcess) throws IOException {
         Path socket = qemuProcess.sockets.devices();
         Files.deleteIfExists(socket);
@@ -34,7 +34,7 @@ final class DeviceState {
             // It connects at once, or fails at once and says why.
             qemuProcess.call("migrate", WHERE);
             byte[] state = read(qemuProcess, server);
-            // Before that, QEMU would take a machine that goes on for one that has stopped.
+            // Before that, QEMU would treat a resumed VM as stopped.
             await(qemuProcess, () -> "postmigrate".equals(status(qemuProcess, "query-status")));
             return state;
         } finally {

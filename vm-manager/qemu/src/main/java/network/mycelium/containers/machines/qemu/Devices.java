@@ -26,9 +26,9 @@ public interface Devices extends AutoCloseable {
     /// Has what was written before survive a power cut, so that little of that is left when the machine is stopped.
     void flush() throws IOException;
 
-    /// Fixes the disk as it is at this moment. The machine stands still, and may go on when this returns.
+    /// Captures the disk at this moment. The VM is paused, and may resume when this returns.
     ///
-    /// @param folder must not be there yet. Whoever makes these devices knows how to go on from it
+    /// @param folder must not exist yet. The factory of these devices knows how to restore from it
     Kept keep(Path folder) throws IOException;
 
     /// A disk of one moment. Closing it gives it up, if it is not whole.
@@ -42,7 +42,7 @@ public interface Devices extends AutoCloseable {
         void close() throws IOException;
     }
 
-    /// Takes all frames that wait in the socket. The machine stands still and sends no more.
+    /// Reads all frames that wait in the socket. The VM is paused and sends no more.
     void settle() throws IOException;
 
     /// The machine runs here from now on: it is reached at its address by this node. A disk that a standby received is

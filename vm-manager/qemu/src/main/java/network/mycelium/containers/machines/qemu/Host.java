@@ -8,7 +8,7 @@ import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.runtime.spec.Builder;
 
-/// What machines need of the node that runs them. Safe from any thread.
+/// What VMs need from the node that runs them. Thread-safe.
 public interface Host {
     /// Files that stay while the machine does.
     ///

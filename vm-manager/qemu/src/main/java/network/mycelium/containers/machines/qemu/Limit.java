@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.channels.Channel;
 import java.time.Duration;
 
-/// Closes a channel after some time, so that whoever waits for its other end does not wait for ever.
+/// Closes a channel after a timeout, so that a caller does not wait forever for its other end.
 final class Limit {
     interface Work<T> {
         T run() throws IOException;

@@ -23,9 +23,9 @@ import network.mycelium.ram.GuestOutput;
 public final class Machine implements Guest {
     private final QemuProcess qemuProcess;
     private final Runnable forget;
-    /// Who has it stand still is alone with it: replication and snapshots take turns.
+    /// Pausing is exclusive: replication and snapshots take turns.
     private final Semaphore alone = new Semaphore(1);
-    /// How often it was told to go on, by whomever.
+    /// How often any caller has resumed the VM.
     private final AtomicLong turns = new AtomicLong();
 
     /// @param forget called when it is of no concern to this node's process any more
@@ -123,20 +123,20 @@ public final class Machine implements Guest {
         return qemuProcess.hangs();
     }
 
-    /// Whether nobody told it to go on since [#pauseAlone] gave this turn.
+    /// Whether the VM was not resumed since [#pauseAlone] returned this turn.
     boolean stoodStill(long turn) {
         return turns.get() == turn;
     }
 
-    /// Keeps this moment in a folder, for [Machines#restore]. The machine stands still for a short while.
+    /// Saves a snapshot in a directory, for [Machines#restore]. The VM is paused briefly.
     ///
-    /// @param folder must not be there yet
+    /// @param folder must not exist yet
     public Snapshot snapshot(Path folder) throws IOException {
         return Snapshot.take(this, folder, true);
     }
 
-    /// The same of one that is to be [removed][#remove] now, and goes on soon with the disk that it has. It stands
-    /// still from this moment on.
+    /// Saves a snapshot of a VM that will be [removed][#remove] now and soon resume with its current disk. The VM stays
+    /// paused.
     public Snapshot suspend(Path folder) throws IOException {
         qemuProcess.toEnd();
         return Snapshot.take(this, folder, false);
@@ -150,12 +150,12 @@ public final class Machine implements Guest {
 
     /// Presses its power button, and after a while pulls the plug. Returns when it has ended; it is not started again.
     ///
-    /// @param patience for its system to end by itself
+    /// @param patience the grace period for its operating system to shut down
     public void stop(Duration patience) throws IOException {
         qemuProcess.toEnd();
         try {
             if (qemuProcess.runs()) {
-                // One that stands still hears nothing.
+                // A paused VM would not react.
                 resume();
                 qemuProcess.call("system_powerdown", Map.of());
                 qemuProcess.monitor().ended().get(patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -187,7 +187,7 @@ public final class Machine implements Guest {
         forget.run();
     }
 
-    /// It does not go on by itself after its disk failed, nor if the process died that had paused it.
+    /// A VM does not resume by itself after a disk failure, or if the process that paused it died.
     void wake() throws IOException {
         if (!Boolean.TRUE.equals(qemuProcess.call("query-status", Map.of()).get("running"))) {
             resume();

@@ -82,8 +82,8 @@ public final class Machines implements GuestHost {
         }
     }
 
-    /// Has a machine go on from a moment that [Machine#snapshot] kept, as if no time had passed. Its disk is as its
-    /// [Host] makes it: that of the snapshot, if this is to go well.
+    /// Resumes a VM from a [Machine#snapshot], as if no time had passed. Its [Host] supplies the disk, which must be
+    /// that of the snapshot.
     public Machine restore(Snapshot snapshot) throws IOException {
         return snapshot.restore(this);
     }
@@ -213,7 +213,7 @@ public final class Machines implements GuestHost {
         if (host.library().isPresent() && Files.exists(Path.of("/dev/userfaultfd"))) {
             devices.add("/dev/userfaultfd");
         }
-        // Half a processor is for QEMU itself, so that a busy guest does not keep it from answering.
+        // Half a CPU is for QEMU itself, so that it responds while the guest is busy.
         return new Limits(spec.memoryBytes() + OVERHEAD, spec.processors() + 0.5, THREADS, devices);
     }
 

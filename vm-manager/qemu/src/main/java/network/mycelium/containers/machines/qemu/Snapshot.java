@@ -20,18 +20,17 @@ import network.mycelium.files.SteadyFile;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 
-/// One moment of a machine, in a folder that is there whole or not at all: what it was, its memory, its devices, and
-/// its disk.
+/// A snapshot of a VM in a directory that is created atomically: its description, memory, devices and disk.
 ///
 /// @param bytes that it takes of the disk, about
-/// @param pause for how long the machine stood still
+/// @param pause how long the VM was paused
 public record Snapshot(Path folder, Description description, Instant taken, long bytes, Duration pause) {
     private static final String DESCRIPTION = "description";
     private static final String MEMORY = "memory";
     private static final String DEVICES = "devices";
     private static final String DISK = "disk";
     private static final String ABOUT = "about";
-    /// Behind the name of a folder while it is not whole.
+    /// The suffix of an incomplete directory.
     private static final String UNFINISHED = ".unfinished";
 
     public MachineSpec spec() {
@@ -43,15 +42,15 @@ public record Snapshot(Path folder, Description description, Instant taken, long
         return folder.resolve(DISK);
     }
 
-    /// What was taken while the machine stood still.
+    /// The state that was captured while the VM was paused.
     ///
     /// @param disk empty if the machine ends here: then its disk is what it is
     private record Still(Optional<Devices.Kept> disk, byte[] devices) {}
 
-    /// The machine goes on while most of its memory is copied, and again while its disk is. It stands still while the
-    /// rest of the memory and its devices are.
+    /// The VM runs while most of its memory is copied, and again while its disk is. It is paused for the rest of the
+    /// memory and for its devices.
     ///
-    /// @param goesOn if not, it stands still from then on, and its disk is not copied
+    /// @param goesOn if false, the VM stays paused and its disk is not copied
     static Snapshot take(Machine machine, Path folder, boolean goesOn) throws IOException {
         if (Files.exists(folder)) {
             throw new IOException("The path " + folder + " already exists");
@@ -141,7 +140,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
         return folder.resolveSibling(folder.getFileName() + UNFINISHED);
     }
 
-    /// Whether a folder is what is left of one that never became whole, or was being deleted.
+    /// Whether a directory is left over from an incomplete or partly deleted snapshot.
     public static boolean isUnfinished(Path folder) {
         return folder.getFileName().toString().endsWith(UNFINISHED);
     }

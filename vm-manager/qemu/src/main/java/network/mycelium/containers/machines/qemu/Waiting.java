@@ -69,7 +69,7 @@ final class Waiting implements Standby {
             try {
                 qemuProcess.remove();
             } catch (IOException e) {
-                // The runtime removes it when the node starts anew.
+                // The runtime removes it when the node restarts.
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "Cannot remove {0} completely: {1}",

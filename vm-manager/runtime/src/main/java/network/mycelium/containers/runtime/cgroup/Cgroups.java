@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Where this machine has its control groups: version 2 in one tree, version 1 in one tree for each controller, or both
-/// side by side. Immutable.
+/// The cgroup mounts of this host: version 2 in one tree, version 1 in one tree per controller, or both. Immutable.
 ///
 /// Groups are named as runc is told them, from the root: `/mycelium/web`.
 public final class Cgroups {
@@ -60,7 +59,7 @@ public final class Cgroups {
         return unified;
     }
 
-    /// The folder in which a controller has a group, whether that exists or not.
+    /// The directory of a controller's cgroup, which need not exist.
     public Path folder(String controller, String group) {
         return trees.stream()
                 .filter(tree -> unified || tree.controllers().contains(controller))
@@ -69,7 +68,7 @@ public final class Cgroups {
                 .orElse(Path.of("/nonexistent"));
     }
 
-    /// The folders by which an init system knows what belongs to a service, and ends it with that service.
+    /// The directories by which an init system tracks the processes of a service, and kills them with it.
     public List<Path> services(String group) {
         Predicate<Tree> counts =
                 tree -> tree.controllers().isEmpty() || tree.controllers().contains("name=systemd");

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.containers.runtime.RuntimeFault;
 
-/// Finds devices, and gives GPUs to containers. Looks anew at each call, since devices come and go.
+/// Finds devices and assigns GPUs to containers. Each call rescans, because devices come and go.
 public final class Devices {
     private static final String GPU = "gpu";
     private static final String GRAPHICS = "0x03";

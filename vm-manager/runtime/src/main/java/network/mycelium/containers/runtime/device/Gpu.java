@@ -3,7 +3,7 @@ package network.mycelium.containers.runtime.device;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A graphics processor.
+/// A GPU of this host.
 ///
 /// @param number from 0, in the order of their places on the bus
 /// @param address its place, as `0000:01:00.0`

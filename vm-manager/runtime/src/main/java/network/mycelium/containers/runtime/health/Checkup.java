@@ -10,7 +10,7 @@ import java.util.List;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.Health;
 
-/// Tries once whether a program does its work.
+/// Runs a health check once.
 ///
 /// @param commands runs a command within the container
 public record Checkup(Health health, Commands commands) {
@@ -47,7 +47,7 @@ public record Checkup(Health health, Commands commands) {
             InputStream in = socket.getInputStream();
             var status = new StringBuilder();
             while (status.length() < ANSWER.length()) {
-                // Anew for each byte: a slow answer must not take longer than a missing one.
+                // Set for each byte: a slow response must not take longer than a missing one.
                 socket.setSoTimeout(left(until));
                 int next = in.read();
                 if (next < 0) {

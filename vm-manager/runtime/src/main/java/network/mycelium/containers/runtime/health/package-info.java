@@ -1,2 +1,2 @@
-/// Whether a container's program does its work.
+/// Health checks of containers.
 package network.mycelium.containers.runtime.health;

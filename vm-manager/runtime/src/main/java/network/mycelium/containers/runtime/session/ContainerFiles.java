@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Copies files and folders between the machine and a running container, as the container itself would name them.
+/// Copies files and directories between the host and a running container, with paths resolved as in the container.
 /// Symbolic links are copied as links. Devices, sockets and pipes are refused.
 public final class ContainerFiles implements AutoCloseable {
     private final InRoot root;
@@ -23,7 +23,7 @@ public final class ContainerFiles implements AutoCloseable {
         root = InRoot.of(Path.of("/proc", Long.toString(pid), "root"));
     }
 
-    /// @param target a folder that exists gets the copy under its own name; a file that exists is replaced
+    /// @param target a directory that exists gets the copy under its own name; a file that exists is replaced
     public void copyIn(Path source, String target) throws IOException {
         Path name = Path.of("/").resolve(target).normalize();
         try (InRoot folder = root.find(name.toString())) {
@@ -72,7 +72,7 @@ public final class ContainerFiles implements AutoCloseable {
         Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(from.path()));
     }
 
-    /// @param target below a folder that is held open: its last name alone may be a link, and is not followed
+    /// @param target below a directory that is held open: its last name alone may be a link, and is not followed
     private static void copy(Path source, Path target) throws IOException {
         if (Files.isSymbolicLink(source)) {
             Files.deleteIfExists(target);

@@ -14,9 +14,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// A file or folder that is held open, whatever its names come to mean: by `openat2`, with which the kernel itself
-/// keeps
-/// a name within a root. A program that swaps folders for links meanwhile leads nowhere else.
+/// An open handle of a file or directory, unaffected by renames. It uses `openat2`, with which the kernel confines a
+/// path to a root, so a program that swaps directories for links cannot escape.
 @SuppressWarnings("restricted")
 record InRoot(int descriptor) implements AutoCloseable {
     /// Absolute links and `..` begin at the root again.
@@ -59,14 +58,14 @@ record InRoot(int descriptor) implements AutoCloseable {
         return open(descriptor, name, RESOLVE_IN_ROOT);
     }
 
-    /// An entry of this folder.
+    /// An entry of this directory.
     ///
     /// @return null if it is a symbolic link
     InRoot child(String name) throws IOException {
         return open(descriptor, name, RESOLVE_NO_SYMLINKS);
     }
 
-    /// Means this very file or folder, for this process, until it is closed.
+    /// Means this very file or directory, for this process, until it is closed.
     Path path() {
         return Path.of("/proc/self/fd", Integer.toString(descriptor));
     }

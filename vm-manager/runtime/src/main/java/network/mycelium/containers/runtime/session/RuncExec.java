@@ -108,7 +108,7 @@ public final class RuncExec implements Exec {
             return;
         }
         try {
-            // runc alone cannot pass on SIGKILL, and what it has just begun would go on without it.
+            // runc cannot forward SIGKILL, and the process that it has just started would outlive it.
             for (int i = 0; i < LOOKS && process.isAlive() && Files.notExists(pidFile); i++) {
                 process.waitFor(TO_DIE.toMillis() / LOOKS, TimeUnit.MILLISECONDS);
             }

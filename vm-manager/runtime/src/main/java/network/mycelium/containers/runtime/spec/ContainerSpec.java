@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 /// @param directory in which the program begins; empty: `/`
 /// @param user empty: root; else `uid`, `uid:gid`, or names that the image's `/etc/passwd` and `/etc/group` know
 /// @param networkNamespace file of a prepared namespace; empty: one of its own, with nothing but a loopback
-/// @param labels for whoever started it; the runtime only keeps them
+/// @param labels for the caller; the runtime only stores them
 /// @param stopSignal a name (`TERM`, `SIGQUIT`) or a number
 /// @param stopTimeout how long a program may take to end after its signal, before it is killed
-/// @param fenceFile a [FenceFile]: after the moment written there the container is frozen and killed, whoever lives
+/// @param fenceFile a [FenceFile]: after its deadline the container is frozen and killed, even if the node is dead
 /// @param health when the program counts as healthy; empty: as long as it runs
 /// @param input whether [network.mycelium.containers.runtime.Container#attach] can write to the program; if not, it
 ///              reads the end of its input at once

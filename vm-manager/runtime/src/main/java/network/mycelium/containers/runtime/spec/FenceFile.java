@@ -12,9 +12,9 @@ import java.time.Duration;
 /// The moment at which a fence ends, in a file that other processes read: after it, a container under that fence is
 /// frozen and killed, even if this process is dead or frozen.
 ///
-/// The time is that since the machine's boot, which goes on while the machine sleeps. It stands there twice, so that a
-/// reader notices a change that is under way, and with the boot that it counts from. The file never changes its size,
-/// so a full disk does not keep a fence from being renewed.
+/// The time counts from the host's boot, and advances while the host is suspended. It is written twice, so that a
+/// reader detects a concurrent update, and with the ID of that boot. The file never changes its size, so a full disk
+/// does not prevent a renewal.
 public final class FenceFile {
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
@@ -28,7 +28,7 @@ public final class FenceFile {
         String line = end + " " + end + " " + boot();
         byte[] bytes = (line + " ".repeat(SIZE - 1 - line.length()) + "\n").getBytes(StandardCharsets.US_ASCII);
         try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // In one piece: whoever reads sees the old line or the new one, but for the moment of the copy.
+            // One write: a reader sees the old line or the new one, except during the copy itself.
             channel.write(ByteBuffer.wrap(bytes), 0);
         }
     }

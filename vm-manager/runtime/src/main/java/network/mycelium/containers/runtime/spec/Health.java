@@ -3,7 +3,7 @@ package network.mycelium.containers.runtime.spec;
 import java.time.Duration;
 import java.util.List;
 
-/// How it is found out whether a program does its work.
+/// The health check of a container.
 ///
 /// @param startPeriod failures do not count that long after a start, unless a check has succeeded before
 /// @param interval from the end of a check to the next; in the start period a tenth of it, but at least 100 ms

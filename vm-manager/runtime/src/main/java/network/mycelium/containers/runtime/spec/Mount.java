@@ -4,12 +4,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A file or folder of the machine that a container sees.
+/// A file or directory of the host that is mounted into a container.
 ///
 /// @param source what it sees; an empty path for one in memory
 /// @param target where, absolute; made if the image lacks it
-/// @param inMemory an empty folder of its own in memory, for scratch files that never reach a disk. What the node puts
-///                 into memory itself, as secrets, is a source like any other, and changes under the container's eyes.
+/// @param inMemory an empty in-memory directory, for scratch files that never reach a disk. In-memory files that the
+///     node provides, such as secrets, are an ordinary source, and the container sees their changes.
 public record Mount(Path source, String target, boolean readOnly, boolean inMemory) {
     /// Where Linux systems have their programs and libraries.
     private static final List<String> PROGRAMS = List.of("/bin", "/lib", "/lib64", "/usr", "/nix/store", "/gnu/store");

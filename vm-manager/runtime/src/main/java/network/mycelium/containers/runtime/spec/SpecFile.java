@@ -26,7 +26,7 @@ import java.util.Set;
 public final class SpecFile {
     private SpecFile() {}
 
-    /// Secrets may stand in it: the caller sees to it that nobody else reads the folder.
+    /// The file may contain secrets: the caller must make the directory private.
     public static void write(Path file, ContainerSpec spec) throws IOException {
         var lines = new Properties();
         put(lines, "", spec);

@@ -13,13 +13,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Folders that are made for their owner alone, and removed whole.
+/// Creates private directories and removes directory trees.
 public final class Folders {
     private static final int TRIES = 5;
 
     private Folders() {}
 
-    /// Also where a folder is there already: nobody else reads it from now on.
+    /// Also makes an existing directory private.
     public static Path secret(Path folder) throws IOException {
         Files.createDirectories(folder);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
@@ -35,7 +35,7 @@ public final class Folders {
         }
     }
 
-    /// Links are removed, not followed. Does nothing if there is no such folder.
+    /// Links are removed, not followed. Does nothing if there is no such directory.
     public static void remove(Path folder) throws IOException {
         boolean removed = false;
         for (int i = 1; !removed; i++) {

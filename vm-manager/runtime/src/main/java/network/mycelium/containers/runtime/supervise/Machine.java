@@ -21,8 +21,7 @@ import network.mycelium.containers.runtime.Usage;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
 import network.mycelium.containers.runtime.device.Devices;
 
-/// What all containers of a node share: where they have their files and control groups, and how their supervisors
-/// start.
+/// What all containers of a node share: the location of their files and cgroups, and how their supervisors start.
 ///
 /// @param home what stays on the disk
 /// @param state what is of this boot
@@ -79,7 +78,7 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
         return new Place(containers().resolve(id), home.resolve("containers").resolve(id), logs().resolve(id));
     }
 
-    /// The control group of all, or of one container. Names with a dot are none of a container.
+    /// The cgroup of all containers, or of one. Names with a dot do not belong to a container.
     public String group(String id) {
         String all = "/mycelium-" + state.getFileName();
         return id.isEmpty() ? all : all + "/" + id;
@@ -194,8 +193,8 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
         return builder.start();
     }
 
-    /// The script's processes that run for a folder, whatever process of this node began them. Its parts run under the
-    /// same name.
+    /// The supervisor processes of a directory, including those of an earlier node process. The script's subshells have
+    /// the same name.
     public List<ProcessHandle> supervisors(String what, Path folder) {
         List<String> wanted = List.of("sh", state.resolve(SCRIPT).toString(), what, folder.toString());
         return ProcessHandle.allProcesses()

@@ -56,11 +56,11 @@ public record Place(Path state, Path own, Path logs) {
         if (spec.input()) {
             Runc.run(List.of("mkfifo", "-m", "600", state.resolve("in").toString()), Machine.QUICK);
         }
-        // At last: a folder without it was never finished.
+        // Written last: a directory without it is incomplete.
         SpecFile.write(state.resolve("spec"), spec);
     }
 
-    /// The overlay's lower folders, by links with short names, since the kernel takes 4096 characters at most.
+    /// The overlay's lower directories, as links with short names, because the kernel accepts at most 4096 characters.
     public static Map<String, String> layers(ContainerSpec spec) {
         var names = new ArrayList<String>();
         for (int i = spec.layers().size() - 1; i >= 0; i--) {

@@ -142,7 +142,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
         clear(machine, place, spec.id());
     }
 
-    /// Ends a container, whoever began it, and removes all of it but its logs.
+    /// Stops a container, also one of an earlier process, and removes everything but its logs.
     public static void remove(Machine machine, Place place, String id) throws RuntimeFault {
         try {
             clear(machine, place, id);

@@ -62,7 +62,7 @@ final class Fanouts {
         fanouts.values().forEach(fanout -> fanout.peers.remove(peer));
     }
 
-    /// @param each told of each topic and its peers that go on
+    /// @param each receives each remaining topic and its peers
     void heartbeat(long now, BiConsumer<String, Set<PeerId>> each) {
         fanouts.values().removeIf(f -> now - f.lastPublish > config.fanoutTtl().toMillis());
         fanouts.forEach((topic, fanout) -> {

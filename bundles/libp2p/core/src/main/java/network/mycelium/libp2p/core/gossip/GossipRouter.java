@@ -409,7 +409,7 @@ public final class GossipRouter {
         }
     }
 
-    /// As many as the mesh lacks: whoever suggests them does not choose this node's peers.
+    /// Only as many as the mesh lacks, so that the suggesting peer cannot choose this node's peers.
     private void meet(Prune prune) {
         int there = mesh.of(prune.topic()).size();
         if (there >= config.dLow()) {

@@ -26,7 +26,7 @@ final class LazyGossip {
         cache.put(id, message);
     }
 
-    /// A message came: whoever promised it is quit.
+    /// A message arrived, which fulfils all promises of it.
     void came(String id) {
         promises.kept(id);
     }

@@ -56,7 +56,7 @@ final class PeerScores {
         perIp.computeIfPresent(stats.ip, (ip, n) -> n == 1 ? null : n - 1);
         stats.topics.forEach((topic, t) -> left(t));
         if (score(peer) >= 0) {
-            // Who did well starts anew; who did badly cannot shake it off by coming back.
+            // A good score is forgotten. A bad score is retained, so that reconnecting does not reset it.
             peers.remove(peer);
         } else {
             stats.connected = false;

@@ -3,7 +3,7 @@ package network.mycelium.libp2p.core.keys;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 
-/// Ed25519 by BouncyCastle, in Java: works everywhere. Safe from any thread.
+/// Ed25519 by BouncyCastle, in Java: works everywhere. Thread-safe.
 final class BouncyCastleEd25519 implements Ed25519Algorithm {
     // Partially, as RFC 8032 asks and as a verification by the key itself does.
     private final RecentKeys<PublicPoint> points = new RecentKeys<>(

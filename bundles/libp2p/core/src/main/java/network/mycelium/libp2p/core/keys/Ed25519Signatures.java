@@ -4,8 +4,8 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.util.Arrays;
 
-/// Which Ed25519 the keys of this process use: BouncyCastle's, or that of a provider of the Java Cryptography
-/// Architecture that somebody offers because it is quicker. Safe from any thread.
+/// Selects the Ed25519 implementation of this process: BouncyCastle's, or that of a faster provider of the Java
+/// Cryptography Architecture. Thread-safe.
 public final class Ed25519Signatures {
     private static final Ed25519Algorithm DEFAULT = new BouncyCastleEd25519();
     private static volatile Ed25519Algorithm used = DEFAULT;

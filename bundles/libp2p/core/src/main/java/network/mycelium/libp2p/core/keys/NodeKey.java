@@ -8,7 +8,7 @@ import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/// A node's own Ed25519 key (RFC 8032). Safe from any thread.
+/// A node's own Ed25519 key (RFC 8032). Thread-safe.
 public final class NodeKey {
     /// Bytes of a seed.
     public static final int SEED_SIZE = Ed25519.SECRET_KEY_SIZE;

@@ -14,7 +14,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// Ed25519 by a provider of the Java Cryptography Architecture. Safe from any thread.
+/// Ed25519 by a provider of the Java Cryptography Architecture. Thread-safe.
 final class ProviderEd25519 implements Ed25519Algorithm {
     private static final String ALGORITHM = "Ed25519";
     private static final int KEY_SIZE = 32;

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The last used Ed25519 keys, decoded: to decode one takes an eighth of a verification, and a node verifies the same
-/// few signers again and again. Bounded; safe from any thread.
+/// A bounded cache of decoded Ed25519 keys. Decoding takes an eighth of a verification, and a node verifies the same
+/// few signers repeatedly. Thread-safe.
 ///
 /// @param <K> what a key is decoded to
 final class RecentKeys<K> {

@@ -6,9 +6,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Verifies what a peer signs once and shows with each connection: its Noise static key and its peer record. The last
-/// that were found true are remembered by their hash, for a verification is a large part of a handshake. What is false
-/// is never remembered. Safe from any thread.
+/// Verifies what a peer signs once and presents with each connection: its Noise static key and its peer record. Recent
+/// valid signatures are cached by hash, because verification is a large part of a handshake. Invalid ones are never
+/// cached. Thread-safe.
 public final class RepeatedStatements {
     /// One for the process: whether a signature is right does not depend on who asks.
     public static final RepeatedStatements SHARED = new RepeatedStatements(512);

@@ -13,21 +13,22 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The authenticated ciphers of the Noise specification (revision 34, sections 12.3 and 12.4). Safe from any thread.
+/// The authenticated ciphers of the Noise specification (revision 34, sections 12.3 and 12.4). Thread-safe.
 enum Aead {
     /// What every libp2p peer has.
     CHACHA_POLY("ChaCha20-Poly1305", "ChaCha20", -1),
 
-    /// Up to seven times as fast, where the processor has instructions for it. No key may seal more than 2^56 bytes
-    /// (section 14), which 2^40 messages could be.
+    /// Up to seven times as fast if the CPU has AES instructions. No key may seal more than 2^56 bytes (section 14),
+    /// which 2^40 messages could reach.
     AES_GCM("AES/GCM/NoPadding", "AES", 1L << 40);
 
     private final String algorithm;
     private final String keyAlgorithm;
     private final long end;
 
-    /// Of the process, for the JDK's needs two kilobytes and is set up anew for each message: as many as work at once.
-    /// Each kind has its own, for the JDK refuses what it did last, and both ends may live in one process.
+    /// Pooled per process, because a JDK cipher needs two kilobytes and is initialized for each message anyway. Sealing
+    /// and opening have separate pools, because the JDK refuses to repeat a key and nonce, and both ends may be in one
+    /// process.
     private final Deque<Cipher> sealing = new ConcurrentLinkedDeque<>();
 
     private final Deque<Cipher> opening = new ConcurrentLinkedDeque<>();
@@ -66,7 +67,7 @@ enum Aead {
         return aes ? new GCMParameterSpec(8 * CipherState.TAG, nonce) : new IvParameterSpec(nonce);
     }
 
-    /// Whether the processor has instructions for AES.
+    /// Whether the CPU has instructions for AES.
     static boolean isAesFast() {
         return Processor.HAS_AES;
     }
@@ -81,7 +82,7 @@ enum Aead {
                         .filter(line -> Arrays.asList(line.split("\\s+")).contains("aes"))
                         .isPresent();
             } catch (IOException e) {
-                // Not Linux. All processors that other systems still run on have them.
+                // Not Linux. All CPUs that other current systems support have them.
                 return true;
             }
         }

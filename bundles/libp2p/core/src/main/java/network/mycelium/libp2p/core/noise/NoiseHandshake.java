@@ -13,9 +13,9 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// The handshake of libp2p/specs noise: Noise XX in which each side signs its static key with its identity, and tells
 /// its stream muxers (early muxer negotiation, connections/inlined-muxer-negotiation.md).
 ///
-/// **Departs from it:** two sides whose processors have instructions for AES go on with AES-GCM, the other cipher of
-/// the Noise specification, once the handshake is done. Each says so by an extension of its own; its code point is of
-/// those that are free, and other peers skip it. Nobody between them can take it away: the handshake seals it.
+/// **Deviation:** if both CPUs have AES instructions, the peers switch to AES-GCM, the other cipher of the Noise
+/// specification, after the handshake. Each announces this in an extension with an unassigned code point, which other
+/// peers skip. The handshake authenticates the extension, so an attacker cannot strip it.
 ///
 /// The initiator calls [#write], [#read], [#write]; the responder the opposite; then both call [#finish].
 public final class NoiseHandshake {

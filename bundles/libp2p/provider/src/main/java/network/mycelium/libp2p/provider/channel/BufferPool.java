@@ -3,7 +3,7 @@ package network.mycelium.libp2p.provider.channel;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Large buffers that connections borrow while bytes flow, so that an idle connection holds none. Safe from any thread.
+/// Large buffers that connections borrow while bytes flow, so that an idle connection holds none. Thread-safe.
 public final class BufferPool {
     /// Bytes of each buffer: two of the largest Noise messages.
     public static final int SIZE = 128 * 1024 + 64;

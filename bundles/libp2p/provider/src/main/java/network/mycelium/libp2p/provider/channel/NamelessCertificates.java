@@ -22,7 +22,7 @@ import network.mycelium.libp2p.core.tls.NamelessCertificate;
 /// nothing else can be told it; so this is one, and stands first. It does what the one after it does, but while
 /// [#allowed] runs on a thread.
 ///
-/// Safe from any thread.
+/// Thread-safe.
 public final class NamelessCertificates {
     private static final ScopedValue<Boolean> ALLOWED = ScopedValue.newInstance();
     private static final String TYPE = "X.509";

@@ -12,7 +12,7 @@ import network.mycelium.libp2p.Admission;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 
-/// Who must admit a connection before it is used: everybody who is registered for it. Safe from any thread.
+/// The registered checks that must all admit a connection before it is used. Thread-safe.
 public final class Admissions {
     private static final Logger LOG = System.getLogger(Admissions.class.getName());
 

@@ -24,9 +24,8 @@ import network.mycelium.libp2p.provider.limits.ProtocolScopes;
 import network.mycelium.libp2p.provider.limits.Scopes;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 
-/// Makes connections of wires, whoever opened them, and has them from then on: it finds out who the peer is, whether
-/// gates, limits and admissions let it in, tells those who listen, and keeps, trims and ends what there is. Safe from
-/// any thread.
+/// Upgrades inbound and outbound wires to connections and owns them. It authenticates the peer, applies gates, limits
+/// and admissions, notifies listeners, and trims and closes connections. Thread-safe.
 ///
 /// A wire becomes a connection in two steps. [#establish] encrypts it and learns who is there; the caller may still
 /// [SwarmConnection#discard] it. [#begin] or [#serve] takes it into use.

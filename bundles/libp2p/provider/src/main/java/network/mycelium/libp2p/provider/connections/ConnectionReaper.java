@@ -10,8 +10,8 @@ import network.mycelium.libp2p.provider.limits.Origin;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.support.loop.ControlLoop;
 
-/// Looks after the connections: asks for signs of life, closes what nobody needs, and trims when there are
-/// too many. Nothing that a peer does holds it up: each connection is closed on a thread of its own.
+/// Sends keepalives, closes unused connections, and trims when there are too many. A peer cannot block it, because each
+/// connection is closed on its own thread.
 public final class ConnectionReaper implements AutoCloseable {
     private final Settings settings;
     private final Connections connections;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.PeerId;
 
-/// The open connections by peer. Safe from any thread.
+/// The open connections by peer. Thread-safe.
 final class Connections {
     private final PeerId self;
     private final Map<PeerId, List<SwarmConnection>> byPeer = new HashMap<>();

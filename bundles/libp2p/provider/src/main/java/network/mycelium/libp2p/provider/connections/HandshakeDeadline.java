@@ -7,8 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.provider.channel.RawWire;
 import network.mycelium.libp2p.provider.limits.InboundWires;
 
-/// Closes the wires whose handshakes take too long. A timeout of the socket's own would count anew with each byte
-/// that comes, and start and stop a timer for each read. Safe from any thread.
+/// Closes wires whose handshake times out. A socket timeout would restart with each received byte, and would start and
+/// stop a timer for each read. Thread-safe.
 final class HandshakeDeadline implements AutoCloseable {
     private final Duration limit;
     /// When each has to be done, the soonest first.

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.libp2p.ProtocolHandler;
 
-/// The protocols that this node offers. Safe from any thread.
+/// The protocols that this node offers. Thread-safe.
 public final class ProtocolTable {
     /// An offer, with the streams that it serves now.
     public static final class Offer {

@@ -18,7 +18,7 @@ public final class SwarmStream implements Stream {
     private final SwarmConnection connection;
     private final YamuxStream yamux;
     private final String protocol;
-    /// The proposal, until it is written: whoever writes before that waits. Guarded by this.
+    /// The proposal, until it is written; earlier writes wait for it. Guarded by this.
     private volatile byte[] proposal;
     /// Only the reading thread looks at it.
     private boolean unconfirmed;

@@ -104,7 +104,7 @@ final class Upgrader implements AutoCloseable {
                 && peer.filter(p -> book.security(p).equals(NoiseWire.PROTOCOL)).isPresent();
     }
 
-    /// To a peer that took Noise before. If it fails, whatever the reason, it is asked anew the next time.
+    /// For a peer that accepted Noise before. After any failure, the next connection negotiates again.
     private SecureWire again(RawWire wire, Optional<PeerId> expected) throws IOException {
         boolean done = false;
         try {

@@ -15,10 +15,9 @@ import network.mycelium.libp2p.Stream;
 /// What goes out to one peer: a bounded queue, which the peer's own virtual thread alone writes to the stream, so that
 /// nobody else ever waits for a peer.
 ///
-/// A peer that reads too slowly loses what does not fit into three quarters of the queue, or into what all queues may
-/// hold together; gossip tells it later of what it missed. Subscriptions, grafts and prunes may fill the rest, for
-/// without them both sides would disagree for good; where even they do not fit, the stream is given up, and both begin
-/// anew with another one.
+/// A slow peer loses messages that exceed three quarters of its queue or the limit of all queues; gossip later
+/// announces what it missed. Subscriptions, grafts and prunes may fill the rest, because without them both sides would
+/// disagree permanently. If even they do not fit, the stream is reset and both sides start over on a new one.
 final class GossipPeer {
     private static final Logger LOG = System.getLogger(GossipPeer.class.getName());
     static final int MAX_QUEUED_BYTES = 4 << 20;

@@ -10,10 +10,9 @@ import network.mycelium.libp2p.provider.channel.RawWire;
 /// The wires that others opened to this node: those whose handshake is under way, and those that became
 /// connections.
 ///
-/// One origin has a bounded number of both. At the bound its oldest handshake gives way; if it has none,
-/// the new wire is closed. All origins together have a bounded number of handshakes: at that bound the
-/// oldest gives way of the origin that has most of them. An honest handshake takes milliseconds, so who
-/// dawdles or floods keeps out nobody but himself. Safe from any thread.
+/// Both are limited per origin. At the limit, the origin's oldest handshake is dropped; if it has none, the new wire is
+/// closed. The total of handshakes is limited too: at that limit, the origin with the most handshakes loses its oldest.
+/// An honest handshake takes milliseconds, so a slow or flooding peer only locks itself out. Thread-safe.
 public final class InboundWires {
     private static final class Count {
         private int wires;
@@ -91,7 +90,7 @@ public final class InboundWires {
                 .getKey();
     }
 
-    /// The handshake is done: the wire goes on as a connection.
+    /// The handshake is complete: the wire becomes a connection.
     ///
     /// @return false if it had to give way to another meanwhile
     public synchronized boolean established(RawWire wire) {

@@ -8,9 +8,9 @@ import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.provider.limits.Scope.Resource;
 
-/// Counts streams by protocol, so that those of one protocol cannot use up the places of all others. Those that peers
-/// opened are counted apart from those that this node opened. Of the former one peer has a part at most, so that it
-/// cannot keep others from a protocol. Safe from any thread.
+/// Counts streams by protocol, so that one protocol cannot use up the slots of all others. Inbound and outbound streams
+/// are counted separately. One peer gets only a share of the inbound slots, so that it cannot lock others out of a
+/// protocol. Thread-safe.
 public final class ProtocolScopes {
     /// One peer may open a protocol's streams divided by it.
     private static final int PEERS = 4;

@@ -8,10 +8,9 @@ import network.mycelium.libp2p.Host.Usage;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 
-/// Counts what is used against limits, in this scope and in all above it: what does not fit in one of them
-/// is refused and counted nowhere. The last quarter of a scope's memory is for those scopes in it that use
-/// a sixteenth at most of what they may: so few that take all they can do not keep the others from the
-/// little that these need. Safe from any thread, without a lock.
+/// Counts usage against the limits of this scope and its ancestors. A request that exceeds any of them is refused and
+/// counted nowhere. The last quarter of a scope's memory is reserved for child scopes that use at most a sixteenth of
+/// their limit, so that a few greedy ones cannot starve the others. Thread-safe and lock-free.
 public final class Scope {
     /// What is counted.
     public enum Resource {

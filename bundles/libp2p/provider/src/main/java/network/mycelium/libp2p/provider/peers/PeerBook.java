@@ -15,9 +15,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.core.record.PeerRecord;
 
-/// What is known of peers, at most [#MAX_PEERS] of them, each with its [PeerAddresses], and [#MAX_BYTES] in all:
-/// beyond,
-/// the one that was not seen for longest goes. Safe from any thread.
+/// The peer store: at most [#MAX_PEERS] peers with their [PeerAddresses], and [#MAX_BYTES] in total. Beyond that, the
+/// least recently seen peer is evicted. Thread-safe.
 public final class PeerBook {
     private static final int MAX_PEERS = 4096;
     private static final long MAX_BYTES = 8 << 20;
@@ -68,7 +67,7 @@ public final class PeerBook {
         return entries.computeIfAbsent(peer, p -> new Entry());
     }
 
-    /// Counts an entry anew after it changed, and makes room. Not to be called with the lock of an entry.
+    /// Recounts a changed entry and evicts if needed. The caller must not hold the lock of an entry.
     private void changed(PeerId peer, Entry entry) {
         synchronized (entry) {
             if (entry.weight >= 0) {

@@ -166,7 +166,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
         stream.closeWrite();
     }
 
-    /// Signed anew only when the addresses change.
+    /// The record is signed again only when the addresses change.
     private synchronized byte[] certified(List<Multiaddr> addresses) {
         if (sealed == null || !sealedAddresses.equals(addresses)) {
             sealedAddresses = addresses;

@@ -7,9 +7,8 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.support.rate.Backoff;
 
-/// Which addresses of which peers wait after a failure, longer each time. For each peer by itself: a peer
-/// that tells another's address as its own, where it is then not found, keeps nobody from dialling that
-/// other. Safe from any thread.
+/// The growing backoff of addresses after failed dials. It is tracked per peer, so a peer that claims another's address
+/// cannot prevent dials to that other peer. Thread-safe.
 final class BackOffs {
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
     /// Beyond, the one that failed first is forgotten.

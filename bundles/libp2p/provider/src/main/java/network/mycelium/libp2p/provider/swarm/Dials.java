@@ -17,8 +17,8 @@ import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.provider.connections.ConnectionManager;
 import network.mycelium.libp2p.provider.connections.SwarmConnection;
 
-/// One dial at a time for each peer; who wants the same peer meanwhile waits for it, and dials himself if
-/// it fails and he knows other addresses. Safe from any thread.
+/// Runs one dial at a time per peer. A concurrent caller waits for that dial, and dials itself if that fails and it
+/// knows other addresses. Thread-safe.
 final class Dials {
     /// @param given what the one who dials was asked to try
     /// @param result empty if the thread that dialled was interrupted

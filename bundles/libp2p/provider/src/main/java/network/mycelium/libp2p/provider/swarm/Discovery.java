@@ -11,9 +11,8 @@ import network.mycelium.libp2p.PeerDiscovery;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.provider.connections.ConnectionManager;
 
-/// Remembers peers that others find, and dials those that this node wants: any as long as it has fewer connections than
-/// trimming leaves, and always those that somebody here tagged. At most [#MAX_DIALS] at once; who is left out will be
-/// told of again. Safe from any thread.
+/// Stores discovered peers and dials them: tagged peers always, others while the node is below the low watermark. At
+/// most [#MAX_DIALS] dials run at once; a skipped peer will be discovered again. Thread-safe.
 final class Discovery implements PeerDiscovery {
     private static final Logger LOG = System.getLogger(Discovery.class.getName());
     static final int MAX_DIALS = 8;

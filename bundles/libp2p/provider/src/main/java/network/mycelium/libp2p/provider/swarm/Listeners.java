@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.provider.connections.ConnectionManager;
 
-/// Where this node listens. Safe from any thread.
+/// Where this node listens. Thread-safe.
 final class Listeners implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Listeners.class.getName());
 

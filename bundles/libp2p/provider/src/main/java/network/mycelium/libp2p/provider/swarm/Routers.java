@@ -20,8 +20,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerRouting;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Asks everybody who finds peers or content, all at once, each on a thread of its own. One that fails or takes long
-/// keeps none of the others back. Safe from any thread.
+/// Queries all peer and content routers in parallel, each on its own thread. A failing or slow router does not delay
+/// the others. Thread-safe.
 public final class Routers implements ContentRouting {
     private static final Logger LOG = System.getLogger(Routers.class.getName());
 

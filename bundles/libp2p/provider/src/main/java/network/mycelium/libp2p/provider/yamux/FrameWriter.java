@@ -9,8 +9,8 @@ import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.provider.channel.BufferPool;
 import network.mycelium.libp2p.provider.channel.Wire;
 
-/// Gathers frames of many threads into few writes: whoever finds nobody writing becomes the writer and writes until
-/// nothing waits; the others only append. Data waits for room; answers of the reader never wait, but are bounded.
+/// Batches the frames of many threads into few writes. A thread that finds no writer becomes the writer and drains the
+/// queue; the others only append. Data waits for buffer space. The reader's responses never wait, but are bounded.
 final class FrameWriter {
     private static final int MAX_PENDING = 128 * 1024 - Frame.HEADER;
     private static final int SMALL = 1024;

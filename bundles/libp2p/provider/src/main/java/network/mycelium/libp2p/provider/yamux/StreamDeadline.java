@@ -8,7 +8,7 @@ import java.util.concurrent.locks.Condition;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 
-/// How long the calls on a stream may wait: each by itself, or all of them together. Safe from any thread.
+/// The timeout of the calls on a stream: per call, or for all together. Thread-safe.
 public final class StreamDeadline {
     private volatile long eachNanos;
     /// In nanoseconds of the machine's clock; 0 for no such time.

@@ -1,7 +1,7 @@
 package network.mycelium.libp2p.provider.yamux;
 
-/// The place that a stream has among those allowed. It is free when nobody keeps it any more: neither the session,
-/// while the stream is open, nor the owner, while it serves what the peer opened. Safe from any thread.
+/// A stream's slot in the stream limit. The session holds it while the stream is open, and the owner while it serves an
+/// inbound stream. It is free when both have released it. Thread-safe.
 public final class StreamSlot {
     private int holders;
     private Runnable whenFree = () -> {};

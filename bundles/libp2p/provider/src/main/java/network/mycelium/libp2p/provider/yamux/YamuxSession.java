@@ -177,7 +177,7 @@ public final class YamuxSession implements Closeable {
             }
             return;
         }
-        // By chance, so that who does not read cannot answer.
+        // Random, so that a peer that does not read cannot answer.
         int value = ThreadLocalRandom.current().nextInt() & Integer.MAX_VALUE;
         pingSent = System.nanoTime();
         pingValue = value;

@@ -315,7 +315,7 @@ public final class YamuxStream implements Wire {
                 tail = received.tail();
             }
         } catch (Libp2pException e) {
-            // Over a limit of this node: this stream gives way, the others go on.
+            // A limit of this node is exceeded: only this stream is dropped.
             session.skip(length);
             if (fail(e)) {
                 session.resetByReader(this);

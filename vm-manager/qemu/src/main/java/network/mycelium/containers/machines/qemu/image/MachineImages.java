@@ -22,8 +22,8 @@ import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.Sha256;
 
-/// Finds what machines start from in container images. As for KubeVirt, the image's folder `/disk` has one disk, raw or
-/// qcow2. Beside it there may be a `kernel` of Linux, its `initramfs`, and its command line in `arguments`.
+/// Finds the boot files of VMs in container images. As in KubeVirt, the image's directory `/disk` has one disk, raw or
+/// qcow2. It may also have a Linux `kernel`, its `initramfs`, and its command line in `arguments`.
 ///
 /// Disks of qcow2 are made raw once. Thread-safe.
 ///
@@ -113,7 +113,7 @@ public record MachineImages(Path folder, Settings settings, long largest) {
         }
     }
 
-    /// Whoever has one open goes on, and who needs it again has it converted again.
+    /// A VM that has an evicted disk open keeps running; the disk is converted again on its next use.
     private void forgetOld(Path newest) throws IOException {
         List<Path> old = Folders.within(folder).stream()
                 .filter(file -> !file.equals(newest))

@@ -14,7 +14,7 @@ import network.mycelium.containers.runtime.Settings;
 ///
 /// @param program its name
 /// @param machine the kind of machine that it makes, with a version, so that a later QEMU can make the same
-/// @param accelerator `kvm`, or `tcg`: the processor is translated, some ten times slower
+/// @param accelerator `kvm`, or `tcg`, which emulates the CPU and is about ten times slower
 public record Qemu(String program, String machine, String accelerator) {
     public static final String PROGRAM = "qemu-system-x86_64";
 
@@ -23,14 +23,13 @@ public record Qemu(String program, String machine, String accelerator) {
     /// Translated code, beside the guest's memory; the usual size would be a quarter of the host's.
     private static final int TRANSLATED_MEBIBYTES = 64;
 
-    /// What distributions ask of a processor today (x86-64-v2), and every host has.
+    /// The CPU features that current distributions require (x86-64-v2) and that every host has.
     private static final String PROCESSOR = "qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt";
-    /// In the folder for what is of no use after a reboot.
+    /// In the runtime directory, which does not survive a reboot.
     private static final String KEPT = "qemu";
 
-    /// Finds out by starting a small system. That takes up to some seconds; what comes out is kept until the host
-    /// starts
-    /// anew, or its QEMU is another one.
+    /// Probes QEMU by booting a small system, which takes up to some seconds. The result is cached until the host
+    /// reboots or QEMU changes.
     ///
     /// @param folder for the trial; removed again
     /// @throws IOException in one line for people, if no machine runs here

@@ -19,8 +19,8 @@ import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.spec.Security;
 import network.mycelium.containers.runtime.supervise.Folders;
 
-/// Where QEMU's programs run: containers that see the host's programs, what they are given, and nothing else. Whoever
-/// breaks out of a guest, or into a program by a hostile image, has no rights there and no network.
+/// Runs QEMU's programs in containers that see only the host's programs and the files that they are given. An attacker
+/// who escapes a guest, or exploits a program with a hostile image, has no privileges and no network there.
 public final class QemuSandbox {
     private static final Security BARE = new Security(true, false, true, Set.of());
 

@@ -100,7 +100,7 @@ public final class Monitor implements AutoCloseable {
         unanswered++;
         open.put(id, answer);
         if (end.isDone()) {
-            // Whoever ended it may not have seen this one.
+            // The thread that closed the monitor may not have seen this request.
             answer.completeExceptionally(new IOException("QEMU's monitor is closed"));
             return id;
         }

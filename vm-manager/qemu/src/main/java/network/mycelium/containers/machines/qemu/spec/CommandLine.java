@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 
-/// What QEMU is told. Two that are told the same make the same machine, and one can go on where the other one stopped.
+/// QEMU's arguments. The same arguments give the same VM, so one QEMU can resume where another stopped.
 public final class CommandLine {
     /// The guest's memory, as its container sees it.
     public static final Path MEMORY = Path.of("/ram/memory");

@@ -11,7 +11,7 @@ import network.mycelium.containers.machines.qemu.seed.CloudInit;
 /// A virtual machine as it is to be, in words that all nodes understand alike. Checked when it is made; immutable.
 ///
 /// @param name as the id of a container
-/// @param image what its disk begins with, as whoever has the images names it
+/// @param image the initial content of its disk, by its name in the image store
 /// @param memoryBytes whole MiB
 /// @param processors that it sees
 /// @param arguments further words on the kernel's command line, if the image brings a kernel; may be empty

@@ -2,7 +2,7 @@ package network.mycelium.containers.machines.qemu.spec;
 
 import java.nio.file.Path;
 
-/// Where a machine and its node meet: unix sockets in one folder, which the machine's container sees at [#INSIDE].
+/// The Unix sockets between a VM and its node, in one directory, which the VM's container sees at [#INSIDE].
 ///
 /// @param folder short, for a socket's path has 107 bytes at most
 public record Sockets(Path folder) {
