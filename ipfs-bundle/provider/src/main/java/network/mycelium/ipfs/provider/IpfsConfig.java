@@ -13,7 +13,13 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
                     + " less (format: size)")
     String quota() default "";
 
-    @AttributeDefinition(description = "Timeout in seconds for fetching a block from peers", min = "1", max = "3600")
+    @AttributeDefinition(
+            description = "Timeout in seconds for fetching a block from peers; 0 uses patience.seconds",
+            min = "0",
+            max = "3600")
+    int fetch_timeout_seconds() default 0;
+
+    @AttributeDefinition(description = "Older name of fetch.timeout.seconds", min = "1", max = "3600")
     int patience_seconds() default 30;
 
     @AttributeDefinition(

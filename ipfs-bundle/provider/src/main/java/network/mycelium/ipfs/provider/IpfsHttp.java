@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +58,7 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
                 HttpSettings.address(config.api()),
                 HttpLimits.DEFAULT,
                 new GatewaySettings(
-                        Duration.ofSeconds(config.patience_seconds()),
+                        IpfsNode.fetchTimeout(config),
                         usual.memory(),
                         usual.entries(),
                         Arrays.stream(config.refused())

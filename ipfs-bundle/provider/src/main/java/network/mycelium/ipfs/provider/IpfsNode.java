@@ -71,7 +71,7 @@ public final class IpfsNode implements ContentStore {
                         config.quota(),
                         free(resources),
                         () -> usualQuota(context.getBundle().getSymbolicName(), admin, resources)),
-                Duration.ofSeconds(config.patience_seconds()));
+                fetchTimeout(config));
         exchange.restrictTo(new PeerAccess(identity, Access.STANDARD), new PeerAccess(identity, Access.LIMITED));
     }
 
@@ -90,6 +90,12 @@ public final class IpfsNode implements ContentStore {
     public void activate() {
         exchange.start();
         announcer.start();
+    }
+
+    /// `fetch.timeout.seconds` overrides its older name, `patience.seconds`.
+    static Duration fetchTimeout(IpfsConfig config) {
+        int seconds = config.fetch_timeout_seconds();
+        return Duration.ofSeconds(seconds > 0 ? seconds : config.patience_seconds());
     }
 
     /// What is stored already counts as free, so that the quota stays what it was.

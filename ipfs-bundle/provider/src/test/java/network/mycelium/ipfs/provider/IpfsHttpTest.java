@@ -23,8 +23,17 @@ class IpfsHttpTest {
                 Map.of(
                         "gateway", a -> gateway,
                         "api", a -> api,
+                        "fetch_timeout_seconds", a -> 0,
                         "patience_seconds", a -> 1,
                         "refused", a -> new String[0]));
+    }
+
+    @Test
+    void the_fetch_timeout_overrides_its_older_name() {
+        assertThat(IpfsNode.fetchTimeout(config("off", "off"))).hasSeconds(1);
+        IpfsConfig both =
+                Fakes.of(IpfsConfig.class, Map.of("fetch_timeout_seconds", a -> 7, "patience_seconds", a -> 1));
+        assertThat(IpfsNode.fetchTimeout(both)).hasSeconds(7);
     }
 
     @Test
