@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// A kind of text that people read. Code spans, link targets and URLs are not prose.
+/// A kind of text that people read. Code spans, link targets, URLs and names in Java are not prose.
 enum Prose {
     MARKDOWN("md", "(?ms)^[ ]*(`{3,})[^`\\n]*$.*?^[ ]*\\1`*[ ]*$|[^\\n]+"),
     JAVA_COMMENTS("java", Prose.JAVA_TOKEN),
@@ -15,7 +15,10 @@ enum Prose {
     private static final String JAVA_TOKEN =
             "(?s)//[^\\n]*|/\\*.*?\\*/|\"\"\".*?\"\"\"" + "|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'";
 
-    private static final Pattern CODE = Pattern.compile("(`+).*?\\1|]\\([^)\\s]*\\)|\\b[a-z]+://\\S+");
+    /// A string of one lowercase word is a name, such as a JSON field, and names do not change.
+    private static final Pattern NAME = Pattern.compile("\"[a-z]+\"");
+
+    private static final Pattern CODE = Pattern.compile("(`+).*?\\1|]\\([^)\\s]*\\)|\\b[a-z]+://\\S+|@param \\w+");
 
     private final String extension;
     private final Pattern token;
@@ -55,7 +58,7 @@ enum Prose {
         return switch (this) {
             case MARKDOWN -> !found.stripLeading().startsWith("```");
             case JAVA_COMMENTS -> found.startsWith("/");
-            case JAVA_STRINGS -> found.startsWith("\"");
+            case JAVA_STRINGS -> found.startsWith("\"") && !NAME.matcher(found).matches();
         };
     }
 }

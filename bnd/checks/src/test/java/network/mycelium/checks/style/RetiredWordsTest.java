@@ -74,6 +74,16 @@ class RetiredWordsTest {
     }
 
     @Test
+    void parameter_names_and_json_fields_are_accepted() {
+        SourceFile file = new SourceFile(
+                "A.java",
+                List.of("/// @param folder the home", "/// @param home a folder", "put(\"folder\", \"a folder\");"));
+        assertThat(new RetiredWords(List.of(Prose.JAVA_COMMENTS, Prose.JAVA_STRINGS)).check(List.of(file)))
+                .extracting(Problem::line)
+                .containsExactly(2, 3);
+    }
+
+    @Test
     void the_build_checks_markdown_only() {
         List<SourceFile> files = List.of(JAVA, new SourceFile("a.md", List.of("anew")));
         assertThat(Rules.ALL.stream()
