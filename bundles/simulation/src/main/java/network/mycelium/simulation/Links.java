@@ -41,18 +41,18 @@ public final class Links {
     private static final int PACKET = 1400;
 
     /// From one node to another, on streams.
-    private static final class Way {
+    private static final class Route {
         private final long delay;
         private long lastArrival;
 
-        private Way(long delay) {
+        private Route(long delay) {
             this.delay = delay;
         }
     }
 
     private final Simulation simulation;
     private final Conditions conditions;
-    private final Map<Long, Way> ways = new HashMap<>();
+    private final Map<Long, Route> ways = new HashMap<>();
     private final Map<Integer, Long> uplinkFree = new HashMap<>();
     private final Map<Integer, Integer> sides = new HashMap<>();
     private final Set<Long> cuts = new HashSet<>();
@@ -118,10 +118,10 @@ public final class Links {
         if (!conditions.streams()) {
             return lost > 0 ? OptionalLong.empty() : OptionalLong.of(sent + anyDelay() - now);
         }
-        Way way = ways.get(pair(from, to));
+        Route way = ways.get(pair(from, to));
         if (way == null) {
-            Way back = ways.get(pair(to, from));
-            way = new Way(back == null ? anyDelay() : back.delay);
+            Route back = ways.get(pair(to, from));
+            way = new Route(back == null ? anyDelay() : back.delay);
             ways.put(pair(from, to), way);
         }
         way.lastArrival = Math.max(sent + way.delay + lost * RETRANSMISSION_MICROS, way.lastArrival);

@@ -60,20 +60,20 @@ public final class Reading implements AutoCloseable {
     }
 
     /// Follows a path, through directories and values. Symlinks are not followed.
-    public Place resolve(ContentPath path) throws IOException {
+    public ResolvedPath resolve(ContentPath path) throws IOException {
         return resolve(path, block -> {});
     }
 
     /// The same.
     ///
     /// @param way told of the root, and of each block that a name leads to
-    public Place resolve(ContentPath path, Consumer<Cid> way) throws IOException {
+    public ResolvedPath resolve(ContentPath path, Consumer<Cid> way) throws IOException {
         return resolver.resolve(path, way);
     }
 
     /// The same for a path that leads to a whole block, as that of each file does.
     public Cid find(ContentPath path) throws IOException {
-        Place place = resolve(path);
+        ResolvedPath place = resolve(path);
         if (!place.within().isEmpty()) {
             throw new NotThereException("%s is a part of the value %s, not a file.".formatted(path, place.cid()));
         }
@@ -133,7 +133,7 @@ public final class Reading implements AutoCloseable {
     }
 
     /// What a block, or a part of it, has as a value.
-    public Ipld value(Place place) throws IOException {
+    public Ipld value(ResolvedPath place) throws IOException {
         return resolver.value(place);
     }
 

@@ -29,7 +29,7 @@ final class Resolver {
     }
 
     /// @param way told of the root, and of each block that a name leads to
-    Place resolve(ContentPath path, Consumer<Cid> way) throws IOException {
+    ResolvedPath resolve(ContentPath path, Consumer<Cid> way) throws IOException {
         Cid at = path.root();
         List<String> names = path.names();
         int links = 0;
@@ -49,7 +49,7 @@ final class Resolver {
                 value = step(at, value, names.get(used++));
             }
             if (!(value instanceof Ipld.Link(Cid next))) {
-                return new Place(at, names);
+                return new ResolvedPath(at, names);
             }
             links += used == 0 ? 1 : 0;
             if (links > MAX_LINKS) {
@@ -59,7 +59,7 @@ final class Resolver {
             names = names.subList(used, names.size());
         }
         way.accept(at);
-        return new Place(at, names);
+        return new ResolvedPath(at, names);
     }
 
     /// @return nothing if it is no directory, or has no such entry
@@ -71,7 +71,7 @@ final class Resolver {
         return value.at(name).orElseThrow(() -> new NotThereException("There is no '%s' in %s.".formatted(name, at)));
     }
 
-    Ipld value(Place place) throws IOException {
+    Ipld value(ResolvedPath place) throws IOException {
         Ipld value = value(source.get(place.cid()));
         for (String name : place.within()) {
             value = step(place.cid(), value, name);

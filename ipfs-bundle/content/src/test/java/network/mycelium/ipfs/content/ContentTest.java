@@ -129,8 +129,8 @@ class ContentTest {
 
         Cid file = reading.find(ContentPath.parse(root + "/next/list/1/sub/b.txt"));
         assertThat(new String(reading.open(file).readAllBytes(), UTF_8)).isEqualTo("world");
-        Place place = reading.resolve(ContentPath.parse("/ipfs/%s/next/list/0".formatted(root)));
-        assertThat(place).isEqualTo(new Place(first, List.of("list", "0")));
+        ResolvedPath place = reading.resolve(ContentPath.parse("/ipfs/%s/next/list/0".formatted(root)));
+        assertThat(place).isEqualTo(new ResolvedPath(first, List.of("list", "0")));
         assertThat(reading.value(place)).isEqualTo(new Ipld.Int(7));
         assertThat(reading.value(reading.resolve(ContentPath.parse(tree + "/Links/0/Name"))))
                 .isEqualTo(new Ipld.Text("a.txt"));
@@ -148,7 +148,7 @@ class ContentTest {
         }
         assertThatThrownBy(() -> reading.find(ContentPath.parse(root + "/next/name")))
                 .hasMessageContaining("is a part of the value");
-        assertThat(DagJson.encode(reading.value(new Place(root, List.of()))))
+        assertThat(DagJson.encode(reading.value(new ResolvedPath(root, List.of()))))
                 .asString()
                 .contains(first.toString());
     }

@@ -19,14 +19,14 @@ final class BufferBudget {
     private static final long LOOK_MILLIS = 200;
 
     /// One message.
-    final class Place implements AutoCloseable {
+    final class Reservation implements AutoCloseable {
         private final PeerId peer;
         private final long bytes;
         private final Runnable giveUp;
         private final long since = System.nanoTime();
         private final AtomicLong moved = new AtomicLong();
 
-        private Place(PeerId peer, long bytes, Runnable giveUp) {
+        private Reservation(PeerId peer, long bytes, Runnable giveUp) {
             this.peer = peer;
             this.bytes = bytes;
             this.giveUp = giveUp;
@@ -54,7 +54,7 @@ final class BufferBudget {
 
     private final long max;
     private final long ofPeer;
-    private final Set<Place> places = new HashSet<>();
+    private final Set<Reservation> places = new HashSet<>();
     private long used;
 
     /// @param ofPeer bytes of one peer, which may always have one message
@@ -70,8 +70,8 @@ final class BufferBudget {
     /// Takes it at once, whether there is room or not.
     ///
     /// @param giveUp ends the message, for there is no memory for one so slow
-    synchronized Place take(PeerId peer, long bytes, Runnable giveUp) {
-        var place = new Place(peer, bytes, giveUp);
+    synchronized Reservation take(PeerId peer, long bytes, Runnable giveUp) {
+        var place = new Reservation(peer, bytes, giveUp);
         places.add(place);
         used += bytes;
         return place;
@@ -80,7 +80,7 @@ final class BufferBudget {
     /// Waits until there is room.
     ///
     /// @throws IOException if there is none for half a minute
-    synchronized Place await(PeerId peer, long bytes, Runnable giveUp) throws IOException {
+    synchronized Reservation await(PeerId peer, long bytes, Runnable giveUp) throws IOException {
         long deadline = System.nanoTime() + PATIENCE;
         while (used > 0 && used + bytes > max || ofPeer(peer) > 0 && ofPeer(peer) + bytes > ofPeer) {
             if (System.nanoTime() > deadline) {
@@ -111,14 +111,14 @@ final class BufferBudget {
     /// @return whose it was
     synchronized Optional<PeerId> evict() {
         long now = System.nanoTime();
-        Optional<Place> slowest = places.stream()
+        Optional<Reservation> slowest = places.stream()
                 .filter(place -> place.isSlow(now))
                 .min(Comparator.comparingLong(place -> place.moved.get()));
         slowest.ifPresent(place -> place.giveUp.run());
-        return slowest.map(Place::peer);
+        return slowest.map(Reservation::peer);
     }
 
-    private synchronized void free(Place place) {
+    private synchronized void free(Reservation place) {
         if (places.remove(place)) {
             used -= place.bytes;
             notifyAll();

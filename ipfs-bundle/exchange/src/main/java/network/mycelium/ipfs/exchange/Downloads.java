@@ -43,7 +43,7 @@ final class Downloads implements AutoCloseable {
 
     private final BlockStore store;
     private final Partners partners;
-    private final Outlets peerSenders;
+    private final PeerSenders peerSenders;
     private final Finder finder;
     private final Runnable wake;
 
@@ -57,7 +57,7 @@ final class Downloads implements AutoCloseable {
     Downloads(Host host, ContentRouting routing, BlockStore store, Partners partners, Runnable wake) {
         this.store = store;
         this.partners = partners;
-        this.peerSenders = new Outlets(host);
+        this.peerSenders = new PeerSenders(host);
         this.finder = new Finder(host, routing, this::connected);
         this.wake = wake;
     }

@@ -30,7 +30,7 @@ final class Uploads implements AutoCloseable {
 
     private final BlockStore store;
     private final Partners partners;
-    private final Outlets peerSenders;
+    private final PeerSenders peerSenders;
     private final Consumer<Cid> reads;
     private final Predicate<PeerId> readers;
     private final Runnable wake;
@@ -53,7 +53,7 @@ final class Uploads implements AutoCloseable {
         this.readers = readers;
         this.store = store;
         this.partners = partners;
-        this.peerSenders = new Outlets(host);
+        this.peerSenders = new PeerSenders(host);
         this.reads = reads;
         this.wake = wake;
     }
@@ -102,7 +102,7 @@ final class Uploads implements AutoCloseable {
                 }
                 Answer answer = next.get();
                 PeerSender peerSender = peerSenders.of(answer.peer());
-                BufferBudget.Place place = room.take(answer.peer(), answer.bytes(), peerSender::drop);
+                BufferBudget.Reservation place = room.take(answer.peer(), answer.bytes(), peerSender::drop);
                 Thread.ofVirtual()
                         .name("bitswap to " + answer.peer().brief())
                         .start(() -> send(answer, peerSender, place));
@@ -114,7 +114,7 @@ final class Uploads implements AutoCloseable {
         }
     }
 
-    private void send(Answer answer, PeerSender peerSender, BufferBudget.Place place) {
+    private void send(Answer answer, PeerSender peerSender, BufferBudget.Reservation place) {
         PeerId peer = answer.peer();
         try (place) {
             // A want can outlast the access of its peer.

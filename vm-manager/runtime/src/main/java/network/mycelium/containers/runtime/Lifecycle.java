@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.Container.State;
-import network.mycelium.containers.runtime.health.Checkup;
+import network.mycelium.containers.runtime.health.HealthProbe;
 import network.mycelium.containers.runtime.health.HealthMonitor;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.Machine;
-import network.mycelium.containers.runtime.supervise.Place;
+import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Supervised;
 
 /// The runs of a container's program, one after the other: a thread waits for the end of each, and begins the next if
@@ -44,9 +44,9 @@ final class Lifecycle {
     }
 
     private final Machine machine;
-    private final Place place;
+    private final ContainerPaths place;
     private final ContainerSpec spec;
-    private final Checkup.Commands commands;
+    private final HealthProbe.Commands commands;
     private final Consumer<Event> events;
 
     /// This object guards what follows, and is notified when it changes.
@@ -58,7 +58,7 @@ final class Lifecycle {
     private boolean wanted = true;
     private boolean left;
 
-    Lifecycle(Machine machine, ContainerSpec spec, Checkup.Commands commands, Consumer<Event> events) {
+    Lifecycle(Machine machine, ContainerSpec spec, HealthProbe.Commands commands, Consumer<Event> events) {
         this.machine = machine;
         this.place = machine.place(spec.id());
         this.spec = spec;
@@ -134,7 +134,7 @@ final class Lifecycle {
         Condition condition = spec.health().isPresent() ? Condition.STARTING : Condition.HEALTHY;
         change(new Now(State.RUNNING, condition, now.exitCode(), now.fault(), restarts, 0));
         monitor = spec.health()
-                .map(health -> new HealthMonitor(health, new Checkup(health, commands), found -> found(next, found)))
+                .map(health -> new HealthMonitor(health, new HealthProbe(health, commands), found -> found(next, found)))
                 .map(each -> Thread.ofVirtual().name("health of " + spec.id()).start(each))
                 .orElse(null);
     }
@@ -170,7 +170,7 @@ final class Lifecycle {
     ///
     /// @return whether it ended otherwise than by itself with 0
     private boolean ended(Supervised last) {
-        Place.End end;
+        ContainerPaths.End end;
         String unseen = "its exit was not observed";
         try {
             end = last == null ? place.end() : last.await();

@@ -12,12 +12,12 @@ import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.Machine;
-import network.mycelium.containers.runtime.supervise.Place;
+import network.mycelium.containers.runtime.supervise.ContainerPaths;
 
 /// A container that this process looks after.
 final class Managed implements Container {
     private final Machine machine;
-    private final Place place;
+    private final ContainerPaths place;
     private final ContainerSpec spec;
     private final Sessions sessions;
     private final Lifecycle life;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.SpecFile;
 import network.mycelium.containers.runtime.supervise.Machine;
-import network.mycelium.containers.runtime.supervise.Place;
+import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Supervised;
 import network.mycelium.containers.runtime.supervise.Watchdog;
 
@@ -164,7 +164,7 @@ public final class Runtime implements AutoCloseable {
         var all = new ArrayList<Container>();
         try {
             for (String id : machine.known()) {
-                Place place = machine.place(id);
+                ContainerPaths place = machine.place(id);
                 if (place.has("spec")) {
                     adopt(id, place).ifPresent(all::add);
                 } else {
@@ -179,7 +179,7 @@ public final class Runtime implements AutoCloseable {
     }
 
     /// One that nobody understands any more is ended: it must not keep a node from having the others.
-    private Optional<Container> adopt(String id, Place place) throws RuntimeFault {
+    private Optional<Container> adopt(String id, ContainerPaths place) throws RuntimeFault {
         try {
             var container =
                     new Managed(machine, SpecFile.read(place.state().resolve("spec")), this::tell, this::forget);

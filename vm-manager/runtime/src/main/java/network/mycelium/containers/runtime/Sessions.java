@@ -21,10 +21,10 @@ import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.session.RuncExec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.Machine;
-import network.mycelium.containers.runtime.supervise.Place;
+import network.mycelium.containers.runtime.supervise.ContainerPaths;
 
 /// What people do in one running container.
-record Sessions(Machine machine, Place place, ContainerSpec spec) {
+record Sessions(Machine machine, ContainerPaths place, ContainerSpec spec) {
     Exec exec(ExecSpec what) throws RuntimeFault {
         return exec(what, false);
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import network.mycelium.containers.runtime.health.Checkup;
+import network.mycelium.containers.runtime.health.HealthProbe;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.Health;
 import network.mycelium.containers.runtime.spec.Restart;
@@ -90,7 +90,7 @@ class HealthTest {
 
     private static boolean succeeds(Health.Check check, Duration limit) throws InterruptedException {
         var health = new Health(check, Duration.ZERO, Duration.ofSeconds(1), limit, 1, 1);
-        return new Checkup(health, (command, longest) -> false).succeeds();
+        return new HealthProbe(health, (command, longest) -> false).succeeds();
     }
 
     @Test

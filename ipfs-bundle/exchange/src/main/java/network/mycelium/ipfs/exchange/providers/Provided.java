@@ -22,26 +22,26 @@ final class Provided {
 
     /// @param said when it was said last that it is here
     /// @param at when keepers were told last; empty `to` if they never were
-    private record Told(long said, Set<PeerId> to, long at) {
+    private record Announcement(long said, Set<PeerId> to, long at) {
         boolean isOld(long now) {
             return to.isEmpty() || now - at > AGAIN;
         }
 
-        Told with(PeerId keeper, long now) {
+        Announcement with(PeerId keeper, long now) {
             Set<PeerId> more = isOld(now) ? new HashSet<>() : new HashSet<>(to);
             more.add(keeper);
-            return new Told(said, Set.copyOf(more), now);
+            return new Announcement(said, Set.copyOf(more), now);
         }
     }
 
-    private final Map<Multihash, Told> blocks = new ConcurrentHashMap<>();
+    private final Map<Multihash, Announcement> blocks = new ConcurrentHashMap<>();
 
     /// @return false if there are too many already
     boolean add(Multihash hash, long now) {
         if (blocks.size() >= MAX && !blocks.containsKey(hash)) {
             return false;
         }
-        blocks.merge(hash, new Told(now, Set.of(), 0), (old, fresh) -> new Told(now, old.to(), old.at()));
+        blocks.merge(hash, new Announcement(now, Set.of(), 0), (old, fresh) -> new Announcement(now, old.to(), old.at()));
         return true;
     }
 
@@ -55,7 +55,7 @@ final class Provided {
     Map<PeerId, List<Multihash>> news(Collection<Multihash> hashes, Keepers keepers, long now) {
         Map<PeerId, List<Multihash>> news = new HashMap<>();
         for (Multihash hash : hashes) {
-            Told told = blocks.get(hash);
+            Announcement told = blocks.get(hash);
             if (told != null) {
                 for (PeerId keeper : keepers.of(hash, Keepers.TOLD)) {
                     if (told.isOld(now) || !told.to().contains(keeper)) {

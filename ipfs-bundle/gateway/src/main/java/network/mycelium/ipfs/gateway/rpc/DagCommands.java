@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.content.CarImport;
-import network.mycelium.ipfs.content.Place;
+import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.dag.DagWalk;
 import network.mycelium.ipfs.core.Block;
@@ -95,7 +95,7 @@ record DagCommands(RpcNode node) {
 
     private void resolve(Call call) throws IOException {
         try (Reading reading = node.content().read(call.patience())) {
-            Place place = reading.resolve(Call.path(call.argument()));
+            ResolvedPath place = reading.resolve(Call.path(call.argument()));
             call.emit("Cid", new Ipld.Link(place.cid()), "RemPath", String.join("/", place.within()));
         }
     }

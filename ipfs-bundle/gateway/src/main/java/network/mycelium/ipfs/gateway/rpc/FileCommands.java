@@ -13,7 +13,7 @@ import java.util.zip.GZIPOutputStream;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.content.Item;
-import network.mycelium.ipfs.content.Place;
+import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.Stat;
 import network.mycelium.ipfs.core.ipld.DagPb;
@@ -180,7 +180,7 @@ record FileCommands(Content content) {
 
     private void resolve(Call call) throws IOException {
         try (Reading reading = content.read(call.patience())) {
-            Place place = reading.resolve(Call.path(call.argument()));
+            ResolvedPath place = reading.resolve(Call.path(call.argument()));
             String rest = place.within().isEmpty() ? "" : "/" + String.join("/", place.within());
             call.emit("Path", "/ipfs/" + call.text(place.cid()) + rest);
         }

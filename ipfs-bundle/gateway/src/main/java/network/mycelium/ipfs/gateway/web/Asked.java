@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.mycelium.ipfs.content.ContentPath;
-import network.mycelium.ipfs.content.Place;
+import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.gateway.blocks.RequestBlocks;
@@ -29,7 +29,7 @@ record Asked(HttpRequest request, RequestBlocks blocks, Cid root, List<String> n
     /// @param source asked for the blocks on the way alone, in their order
     /// @param way told of the root, and of each block that a name leads to
     /// @throws HttpException 404 if there is no such path
-    Place find(BlockSource source, Consumer<Cid> way) throws IOException {
+    ResolvedPath find(BlockSource source, Consumer<Cid> way) throws IOException {
         try {
             return new Reading(source, () -> {}).resolve(new ContentPath(root, names), way);
         } catch (HttpException e) {

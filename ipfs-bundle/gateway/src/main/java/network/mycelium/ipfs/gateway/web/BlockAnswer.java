@@ -3,7 +3,7 @@ package network.mycelium.ipfs.gateway.web;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.util.Optional;
-import network.mycelium.ipfs.content.Place;
+import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.unixfs.UnixFs;
@@ -13,7 +13,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.support.http.HttpException;
 
 /// One block as it is. It is never made another format of (IPIP-0524).
-record BlockAnswer(Asked asked, Place found) {
+record BlockAnswer(Asked asked, ResolvedPath found) {
     private static final long CBOR = 0x51;
 
     /// What was asked for without a format, and is neither file nor directory.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.ipfs.content.Place;
+import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.ipld.DagPb.Link;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
@@ -114,7 +114,7 @@ public final class Gateway implements WebServer.Handler {
             return;
         }
         List<String> roots = new ArrayList<>();
-        Place found = asked.find(asked.blocks(), block -> roots.add(block.toString()));
+        ResolvedPath found = asked.find(asked.blocks(), block -> roots.add(block.toString()));
         request.set("X-Ipfs-Path", request.path());
         request.set("X-Ipfs-Roots", String.join(",", roots));
         if (wanted.isPresent()) {

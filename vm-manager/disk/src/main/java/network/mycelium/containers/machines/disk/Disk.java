@@ -156,12 +156,12 @@ public final class Disk implements GuestDisk, AutoCloseable {
         void make() throws IOException;
     }
 
-    private interface Telling {
+    private interface Notification {
         void to(Changes changes) throws IOException;
     }
 
     /// Makes changes one after the other, so that all hear of them in that order.
-    private void change(Change change, Telling telling) throws IOException {
+    private void change(Change change, Notification telling) throws IOException {
         writing.lock();
         try {
             change.make();

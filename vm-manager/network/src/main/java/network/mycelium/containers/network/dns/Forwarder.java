@@ -29,7 +29,7 @@ final class Forwarder {
     }
 
     /// One way to ask a resolver.
-    private interface Way {
+    private interface Transport {
         byte[] ask(InetSocketAddress resolver, byte[] packet) throws IOException;
     }
 
@@ -42,7 +42,7 @@ final class Forwarder {
     }
 
     /// @throws IOException if nobody answers
-    private byte[] ask(byte[] packet, Way way) throws IOException {
+    private byte[] ask(byte[] packet, Transport way) throws IOException {
         if (!slots.tryAcquire()) {
             throw new IOException("More than %d concurrent DNS queries".formatted(MAX));
         }

@@ -40,11 +40,11 @@ public final class Endpoints implements AutoCloseable {
     private static final long RETRY = TimeUnit.SECONDS.toNanos(5);
 
     /// Where a service, or one replica of it, is reached.
-    private record Place(InetSocketAddress address, Protocol protocol, Optional<String> replica) {}
+    private record Binding(InetSocketAddress address, Protocol protocol, Optional<String> replica) {}
 
     private final Common common;
     private final Map<String, ServiceEndpoint> services = new ConcurrentHashMap<>();
-    private final Map<String, Map<Place, AutoCloseable>> listeners = new HashMap<>();
+    private final Map<String, Map<Binding, AutoCloseable>> listeners = new HashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
     private final Set<String> lost = new HashSet<>();
     private final Inbound inbound;
@@ -160,14 +160,14 @@ public final class Endpoints implements AutoCloseable {
         common.sources().set(Map.copyOf(sources));
     }
 
-    private static Set<Place> places(ServiceView service) {
-        Set<Place> places = new HashSet<>();
+    private static Set<Binding> places(ServiceView service) {
+        Set<Binding> places = new HashSet<>();
         for (ServicePort port : service.ports()) {
-            places.add(new Place(
+            places.add(new Binding(
                     new InetSocketAddress(service.address(), port.port()), port.protocol(), Optional.empty()));
             service.replicas()
                     .forEach(replica -> replica.address()
-                            .ifPresent(address -> places.add(new Place(
+                            .ifPresent(address -> places.add(new Binding(
                                     new InetSocketAddress(address, port.port()),
                                     port.protocol(),
                                     Optional.of(replica.name())))));
@@ -175,16 +175,16 @@ public final class Endpoints implements AutoCloseable {
         return places;
     }
 
-    private void listen(ServiceEndpoint endpoint, Set<Place> wanted) {
+    private void listen(ServiceEndpoint endpoint, Set<Binding> wanted) {
         String key = endpoint.service().key();
-        Map<Place, AutoCloseable> open = listeners.computeIfAbsent(key, any -> new HashMap<>());
-        for (Place place : List.copyOf(open.keySet())) {
+        Map<Binding, AutoCloseable> open = listeners.computeIfAbsent(key, any -> new HashMap<>());
+        for (Binding place : List.copyOf(open.keySet())) {
             if (!wanted.contains(place)) {
                 close(open.remove(place));
             }
         }
         problems.remove(key);
-        for (Place place : wanted) {
+        for (Binding place : wanted) {
             if (!open.containsKey(place)) {
                 try {
                     open.put(place, listener(endpoint, place));
@@ -197,7 +197,7 @@ public final class Endpoints implements AutoCloseable {
         }
     }
 
-    private AutoCloseable listener(ServiceEndpoint endpoint, Place place) throws IOException {
+    private AutoCloseable listener(ServiceEndpoint endpoint, Binding place) throws IOException {
         return switch (place.protocol()) {
             case TCP -> new TcpListener(endpoint, common, place.address(), place.replica());
             case UDP -> new UdpListener(endpoint, common, place.address(), place.replica());

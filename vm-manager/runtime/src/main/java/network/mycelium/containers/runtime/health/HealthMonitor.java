@@ -9,7 +9,7 @@ import network.mycelium.containers.runtime.spec.Health;
 import network.mycelium.support.rate.Backoff;
 
 /// Checks one run of a program again and again, until its thread is interrupted.
-public record HealthMonitor(Health health, Checkup checkup, Consumer<Condition> changes) implements Runnable {
+public record HealthMonitor(Health health, HealthProbe checkup, Consumer<Condition> changes) implements Runnable {
     /// What starts is asked again after this, then after twice as long, up to a tenth of the interval.
     private static final Duration FIRST = Duration.ofMillis(10);
 

@@ -74,8 +74,8 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
         return home.resolve("logs");
     }
 
-    public Place place(String id) {
-        return new Place(containers().resolve(id), home.resolve("containers").resolve(id), logs().resolve(id));
+    public ContainerPaths place(String id) {
+        return new ContainerPaths(containers().resolve(id), home.resolve("containers").resolve(id), logs().resolve(id));
     }
 
     /// The cgroup of all containers, or of one. Names with a dot do not belong to a container.

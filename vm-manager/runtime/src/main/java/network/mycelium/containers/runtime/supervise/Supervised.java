@@ -13,7 +13,7 @@ import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.FenceFile;
 
 /// One run of a container's program, from its start to its end, with the process that looks after it.
-public record Supervised(Machine machine, Place place, ContainerSpec spec, ProcessHandle supervisor) {
+public record Supervised(Machine machine, ContainerPaths place, ContainerSpec spec, ProcessHandle supervisor) {
     private static final Duration LONGEST_START = Duration.ofSeconds(60);
     private static final String KILL = "KILL";
     private static final Duration TO_DIE = Duration.ofSeconds(20);
@@ -23,7 +23,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
     private static final long LOOK = Duration.ofMillis(1).toNanos();
 
     /// Returns when the program runs, or has run already.
-    public static Supervised start(Machine machine, Place place, ContainerSpec spec) throws RuntimeFault {
+    public static Supervised start(Machine machine, ContainerPaths place, ContainerSpec spec) throws RuntimeFault {
         if (spec.fenceFile().isPresent()
                 && FenceFile.left(spec.fenceFile().get()).isZero()) {
             throw new RuntimeFault(spec.id() + " does not start: its fence has ended");
@@ -32,7 +32,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
             for (String mark : List.of("pid", "ended", "fenced", "runc.log")) {
                 java.nio.file.Files.deleteIfExists(place.state().resolve(mark));
             }
-            Process process = machine.supervise("run", place.state(), new HashMap<>(Place.layers(spec)));
+            Process process = machine.supervise("run", place.state(), new HashMap<>(ContainerPaths.layers(spec)));
             var run = new Supervised(machine, place, spec, process.toHandle());
             run.awaitProgram();
             return run;
@@ -44,7 +44,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
     /// The run that an earlier process of this node began.
     ///
     /// @return null if nobody looks after it any more
-    public static Supervised find(Machine machine, Place place, ContainerSpec spec) {
+    public static Supervised find(Machine machine, ContainerPaths place, ContainerSpec spec) {
         String known = place.read("supervisor");
         return machine.supervisors("run", place.state()).stream()
                 .filter(process -> known.isEmpty() || known.equals(Long.toString(process.pid())))
@@ -72,7 +72,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
             return "its fence has ended";
         }
         String fault = place.fault();
-        Place.End end = place.end();
+        ContainerPaths.End end = place.end();
         if (fault.isEmpty() && end != null && end.code() == NOT_FOUND) {
             return "the program " + machine.runc().program() + " is not on this host; install runc";
         }
@@ -84,7 +84,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
     /// Blocks until the program has ended.
     ///
     /// @return null if its supervisor was killed, so that nobody knows how it ended; it has then been killed, too
-    public Place.End await() throws RuntimeFault {
+    public ContainerPaths.End await() throws RuntimeFault {
         try {
             supervisor.onExit().get();
         } catch (ExecutionException e) {
@@ -93,7 +93,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
             Thread.currentThread().interrupt();
             throw new RuntimeFault("Interrupted while waiting for " + spec.id() + " to exit", e);
         }
-        Place.End end = place.end();
+        ContainerPaths.End end = place.end();
         if (end == null) {
             clear();
         }
@@ -143,7 +143,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
     }
 
     /// Stops a container, also one of an earlier process, and removes everything but its logs.
-    public static void remove(Machine machine, Place place, String id) throws RuntimeFault {
+    public static void remove(Machine machine, ContainerPaths place, String id) throws RuntimeFault {
         try {
             clear(machine, place, id);
             machine.cgroups().remove(machine.group(id));
@@ -154,7 +154,7 @@ public record Supervised(Machine machine, Place place, ContainerSpec spec, Proce
         }
     }
 
-    public static void clear(Machine machine, Place place, String id) throws RuntimeFault {
+    public static void clear(Machine machine, ContainerPaths place, String id) throws RuntimeFault {
         machine.runc().delete(id);
         machine.supervisors("run", place.state()).forEach(ProcessHandle::destroyForcibly);
     }

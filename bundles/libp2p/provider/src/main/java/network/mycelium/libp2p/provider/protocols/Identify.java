@@ -50,13 +50,13 @@ public final class Identify implements ConnectionListener, AutoCloseable {
     private final Learner learner;
     private final Semaphore changes = new Semaphore(0);
     private final AtomicLong version = new AtomicLong();
-    private final Map<Connection, Told> told = new ConcurrentHashMap<>();
+    private final Map<Connection, PushState> told = new ConcurrentHashMap<>();
     private Thread pusher;
     private byte[] sealed;
     private List<Multiaddr> sealedAddresses = List.of();
 
     /// What a connection's peer was told last.
-    private static final class Told {
+    private static final class PushState {
         private final ReentrantLock turn = new ReentrantLock();
         private volatile long version = UNTOLD;
     }
@@ -82,7 +82,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
     /// Asks the peer, and tells it of changes from now on.
     @Override
     public void connected(Connection connection) {
-        told.put(connection, new Told());
+        told.put(connection, new PushState());
         Thread.startVirtualThread(() -> ask(connection));
     }
 
@@ -126,7 +126,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
             return;
         }
         // A change between this side's answer and this moment was not pushed, for the peer was not known to want it.
-        Told last = told.get(connection);
+        PushState last = told.get(connection);
         if (last != null && last.version != UNTOLD && last.version < version.get()) {
             push(connection);
         }
@@ -135,7 +135,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
     /// Tells who asks.
     public void answer(Stream stream) throws IOException {
         stream.timeout(PATIENCE);
-        Told last = told.get(stream.connection());
+        PushState last = told.get(stream.connection());
         if (last == null) {
             throw new IOException("The connection has ended meanwhile");
         }

@@ -56,7 +56,7 @@ final class Dialer {
     }
 
     private final ConnectionManager manager;
-    private final BackOffs backOffs = new BackOffs();
+    private final DialBackoff backOffs = new DialBackoff();
 
     Dialer(ConnectionManager manager) {
         this.manager = manager;

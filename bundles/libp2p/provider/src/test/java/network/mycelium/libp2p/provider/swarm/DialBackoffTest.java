@@ -6,11 +6,11 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import org.junit.jupiter.api.Test;
 
-class BackOffsTest {
+class DialBackoffTest {
     private static final Multiaddr ADDRESS = Multiaddr.parse("/ip4/192.0.2.1/tcp/1");
     private final PeerId one = TwoSwarms.key().peerId();
     private final PeerId two = TwoSwarms.key().peerId();
-    private final BackOffs backOffs = new BackOffs();
+    private final DialBackoff backOffs = new DialBackoff();
 
     @Test
     void an_address_waits_for_the_peer_that_was_not_found_there_alone() {
@@ -34,10 +34,10 @@ class BackOffsTest {
     @Test
     void so_many_are_remembered_and_the_one_that_failed_first_is_forgotten() {
         backOffs.failed(one, ADDRESS);
-        for (int i = 0; i < BackOffs.MAX_REMEMBERED; i++) {
+        for (int i = 0; i < DialBackoff.MAX_REMEMBERED; i++) {
             backOffs.failed(two, Multiaddr.parse("/ip4/192.0.2.1/tcp/" + (2 + i)));
         }
-        assertThat(backOffs.size()).isEqualTo(BackOffs.MAX_REMEMBERED);
+        assertThat(backOffs.size()).isEqualTo(DialBackoff.MAX_REMEMBERED);
         assertThat(backOffs.waits(one, ADDRESS)).isFalse();
     }
 }

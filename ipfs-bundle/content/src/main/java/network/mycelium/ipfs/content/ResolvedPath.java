@@ -7,8 +7,8 @@ import network.mycelium.libp2p.multiformats.Cid;
 ///
 /// @param cid the block
 /// @param within the fields and items that lead to a part of it; empty for the whole block
-public record Place(Cid cid, List<String> within) {
-    public Place {
+public record ResolvedPath(Cid cid, List<String> within) {
+    public ResolvedPath {
         within = List.copyOf(within);
     }
 }

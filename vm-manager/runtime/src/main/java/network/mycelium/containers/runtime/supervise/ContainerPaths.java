@@ -15,7 +15,7 @@ import network.mycelium.containers.runtime.spec.SpecFile;
 
 /// Where one container has its files: `state` is what `supervisor.sh` describes and works in, `own` what the container
 /// wrote into its root file system, `logs` its logs.
-public record Place(Path state, Path own, Path logs) {
+public record ContainerPaths(Path state, Path own, Path logs) {
     /// Possessive, or a long message overflows the stack.
     private static final Pattern FAULT = Pattern.compile("level=(?:error|fatal) msg=\"((?:[^\"\\\\]|\\\\.)*+)\"");
 

@@ -9,7 +9,7 @@ import network.mycelium.support.rate.Backoff;
 
 /// The growing backoff of addresses after failed dials. It is tracked per peer, so a peer that claims another's address
 /// cannot prevent dials to that other peer. Thread-safe.
-final class BackOffs {
+final class DialBackoff {
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
     /// Beyond, the one that failed first is forgotten.
     static final int MAX_REMEMBERED = 4096;

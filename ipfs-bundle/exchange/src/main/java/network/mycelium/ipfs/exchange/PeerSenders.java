@@ -6,11 +6,11 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 
 /// One [PeerSender] for each peer. Thread-safe.
-final class Outlets {
+final class PeerSenders {
     private final Host host;
     private final Map<PeerId, PeerSender> all = new ConcurrentHashMap<>();
 
-    Outlets(Host host) {
+    PeerSenders(Host host) {
         this.host = host;
     }
 

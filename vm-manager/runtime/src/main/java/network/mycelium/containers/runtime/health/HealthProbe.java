@@ -13,7 +13,7 @@ import network.mycelium.containers.runtime.spec.Health;
 /// Runs a health check once.
 ///
 /// @param commands runs a command within the container
-public record Checkup(Health health, Commands commands) {
+public record HealthProbe(Health health, Commands commands) {
     @FunctionalInterface
     public interface Commands {
         /// Whether it ends with 0 in that time.
