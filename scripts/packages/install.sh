@@ -11,10 +11,10 @@ key='@KEY@'
 
 usage() {
   cat <<USAGE
-Usage: install.sh [--from URL-OR-FOLDER] [--to FOLDER] [--uninstall]
-  --from       where the archives of Mycelium $version are (default: ${url:-the folder of this script})
+Usage: install.sh [--from URL-OR-DIRECTORY] [--to DIRECTORY] [--uninstall]
+  --from       where the archives of Mycelium $version are (default: ${url:-the directory of this script})
   --to         gets bin/mycelium, lib/mycelium, and its man page and completion in share/ (default: ~/.local)
-  --uninstall  removes these; what nodes keep stays in their homes, such as ~/.mycelium/node
+  --uninstall  removes these; the data of nodes stays in their homes, such as ~/.mycelium/node
 USAGE
 }
 fail() { echo "install.sh: $*" >&2; exit 1; }
@@ -30,7 +30,7 @@ fetch() {
         wget -nv -O "$new/$1" "$from/$1"
       fi ;;
     *) cp "$from/$1" "$new/$1" ;;
-  esac || fail "$from/$1 could not be had; nothing was changed."
+  esac || fail "$from/$1 could not be downloaded; nothing was changed."
 }
 
 # Whether the key signed the file: OpenSSL can tell from version 3 on, OpenSSH from version 8.1 on.
@@ -61,23 +61,23 @@ install() {
   [[ $machines == *" $machine "* ]] || machine=any
   name=mycelium-$version-$machine.tgz
   before=$(readlink "$bin" || true)
-  [ ! -e "$bin" ] || [[ $before == "$lib"/* ]] || fail "$bin is there, and not by this script; --to names another folder."
+  [ ! -e "$bin" ] || [[ $before == "$lib"/* ]] || fail "$bin exists and was not installed by this script; choose another directory with --to."
 
-  mkdir -p "$lib" 2>/dev/null || fail "$lib cannot be made; --to names another folder."
-  new=$(mktemp -d "$lib/new.XXXXXX") || fail "$lib cannot be written; --to names another folder."
+  mkdir -p "$lib" 2>/dev/null || fail "$lib cannot be created; choose another directory with --to."
+  new=$(mktemp -d "$lib/new.XXXXXX") || fail "$lib cannot be written; choose another directory with --to."
   trap 'rm -rf "$new"' EXIT
   command -v openssl ssh-keygen >/dev/null || fail "signatures cannot be checked here; install openssl first. Nothing was changed."
   fetch "$name"
   fetch "$name.sig"
-  verify "$new/$name" || fail "$name is not what the makers of Mycelium signed: it is damaged or forged ($(tail -n 1 "$new/why")).
+  verify "$new/$name" || fail "$name has an invalid signature: it is damaged or forged ($(tail -n 1 "$new/why")).
 Nothing was changed."
   mkdir "$new/it"
   tar -xzf "$new/$name" -C "$new/it" --strip-components 1 \
-    || fail "it could not be unpacked; is there room for 200 MB in $to? Nothing was changed."
+    || fail "it could not be unpacked; check that $to has 200 MB of free space. Nothing was changed."
   # Java starts if it can tell that no node runs in a home that is none.
   there=0
   "$new/it/mycelium" --home "$new/none" node status >"$new/why" 2>&1 || there=$?
-  [ $there = 69 ] || fail "it does not run on this machine, so nothing was changed: $(<"$new/why")"
+  [ $there = 69 ] || fail "it does not run on this host, so nothing was changed: $(<"$new/why")"
 
   there=$lib/$version.${new##*.}
   mv "$new/it" "$there"
@@ -93,16 +93,16 @@ Nothing was changed."
   echo "Mycelium $version is installed: $bin"
   "$bin" train >"$there/train.log" 2>&1 </dev/null && rm "$there/train.log" \
     || echo "Nodes boot more slowly without the AOT cache; $there/train.log says why it is missing. To retry: mycelium train"
-  [ -z "$before" ] || echo "A node that runs takes it when it is started anew: mycelium node stop, mycelium up"
-  [[ :$PATH: == *":$to/bin:"* ]] || echo "Your shell does not look there yet: export PATH=\"$to/bin:\$PATH\""
+  [ -z "$before" ] || echo "Restart a running node to use it: mycelium node stop, mycelium up"
+  [[ :$PATH: == *":$to/bin:"* ]] || echo "Add it to your PATH: export PATH=\"$to/bin:\$PATH\""
 }
 
 uninstall() {
-  [[ $(readlink "$bin") == "$lib"/* ]] || fail "there is no Mycelium in $to by this script; --to names another folder."
-  ! "$bin" node status >/dev/null 2>&1 || fail "a node runs; end it first by: mycelium node stop"
+  [[ $(readlink "$bin") == "$lib"/* ]] || fail "this script did not install Mycelium in $to; choose another directory with --to."
+  ! "$bin" node status >/dev/null 2>&1 || fail "a node is running; stop it first with: mycelium node stop"
   rm -f "$bin" "$to"/share/{man/man1/mycelium.1,bash-completion/completions/mycelium,zsh/site-functions/_mycelium}
   rm -rf "$lib"
-  echo "Mycelium is gone. What nodes keep is still in their homes, such as ~/.mycelium/node."
+  echo "Mycelium is uninstalled. The data of nodes remains in their homes, such as ~/.mycelium/node."
 }
 
 # All of the script is here before anything is done, also when it comes through a pipe that is cut.
@@ -112,11 +112,11 @@ main() {
   [ -n "$from" ] || from=$(cd "$(dirname "${BASH_SOURCE[0]:-.}")" && pwd)
   while [ $# -gt 0 ]; do
     case $1 in
-      --from) from=${2:-}; [ -n "$from" ] || misused "--from needs a URL or a folder."; shift ;;
-      --to) to=${2:-}; [ -n "$to" ] || misused "--to needs a folder."; shift ;;
+      --from) from=${2:-}; [ -n "$from" ] || misused "--from needs a URL or a directory."; shift ;;
+      --to) to=${2:-}; [ -n "$to" ] || misused "--to needs a directory."; shift ;;
       --uninstall) what=uninstall ;;
       -h|--help) usage; exit 0 ;;
-      *) misused "$1 means nothing here." ;;
+      *) misused "unknown argument $1." ;;
     esac
     shift
   done

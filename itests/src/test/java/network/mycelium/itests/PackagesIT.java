@@ -143,7 +143,7 @@ class PackagesIT {
         assertThat(root.as("ada", ".local/bin/mycelium node status").ok().output())
                 .contains("/home/ada");
         assertThat(root.as("ada", "/srv/packages/install.sh --uninstall").output())
-                .contains("a node runs");
+                .contains("a node is running");
         root.as("ada", ".local/bin/mycelium node stop").ok();
         root.awaitEnd();
         String first = root.as("ada", INSTALLED).ok().output();
@@ -153,14 +153,14 @@ class PackagesIT {
                         "root",
                         "cp -r /srv/packages /srv/forged && printf x | dd of=$(echo /srv/forged/*linux*.tgz) bs=1 seek=99 conv=notrunc")
                 .ok();
-        assertRefused("--from /srv/forged", "is not what the makers of Mycelium signed");
-        assertRefused("--from /srv/nowhere", "could not be had");
+        assertRefused("--from /srv/forged", "has an invalid signature");
+        assertRefused("--from /srv/nowhere", "could not be downloaded");
         try (var server = new Cut()) {
-            assertRefused("--from http://127.0.0.1:" + server.port(), "could not be had");
+            assertRefused("--from http://127.0.0.1:" + server.port(), "could not be downloaded");
         }
         assertThat(root.as("root", """
                         mount -t tmpfs -o size=80m,mode=777 tmpfs /mnt
-                        runuser -u ada -- /srv/packages/install.sh --to /mnt/ada; find /mnt -type f""").output()).contains("is there room").doesNotContain("/mnt/ada/lib/mycelium/");
+                        runuser -u ada -- /srv/packages/install.sh --to /mnt/ada; find /mnt -type f""").output()).contains("200 MB of free space").doesNotContain("/mnt/ada/lib/mycelium/");
         root.as("root", "sed \"s/^machines=.*/machines=' any '/\" /srv/packages/install.sh >/srv/packages/any.sh")
                 .ok();
         assertThat(root.as("ada", "bash /srv/packages/any.sh").output()).contains("Java 25 or newer is needed");
@@ -169,7 +169,7 @@ class PackagesIT {
         assertThat(root.as("ada", "cat /srv/packages/install.sh | bash -s -- --from /srv/packages")
                         .ok()
                         .output())
-                .contains("A node that runs takes it when it is started anew");
+                .contains("Restart a running node to use it");
         assertThat(root.as("ada", INSTALLED).output())
                 .isNotEqualTo(first)
                 .contains(first.lines().skip(1).toList());
