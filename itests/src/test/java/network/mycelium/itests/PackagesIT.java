@@ -160,7 +160,9 @@ class PackagesIT {
         }
         assertThat(root.as("root", """
                         mount -t tmpfs -o size=80m,mode=777 tmpfs /mnt
-                        runuser -u ada -- /srv/packages/install.sh --to /mnt/ada; find /mnt -type f""").output()).contains("200 MB of free space").doesNotContain("/mnt/ada/lib/mycelium/");
+                        runuser -u ada -- /srv/packages/install.sh --to /mnt/ada; find /mnt -type f""").output())
+                .contains("200 MB of free space")
+                .doesNotContain("/mnt/ada/lib/mycelium/");
         root.as("root", "sed \"s/^machines=.*/machines=' any '/\" /srv/packages/install.sh >/srv/packages/any.sh")
                 .ok();
         assertThat(root.as("ada", "bash /srv/packages/any.sh").output()).contains("Java 25 or newer is needed");

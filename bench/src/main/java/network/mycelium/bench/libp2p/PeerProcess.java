@@ -76,8 +76,8 @@ public final class PeerProcess implements AutoCloseable {
         return start(List.of(NODE, "peer.mjs"), checkout.resolve("itests/peers/helia"), errors);
     }
 
-    /// Helia's importer and bitswap, once `npm install` was run in its directory and in that of js-libp2p, whose Node
-    /// it runs on.
+    /// Helia's importer and bitswap, once `npm install` was run in its directory and in that of js-libp2p, whose
+    /// Node it runs on.
     public static PeerProcess ipfs(Path checkout, Path errors) throws IOException {
         return start(List.of("../js/" + NODE, "peer.mjs"), checkout.resolve("itests/peers/ipfs"), errors);
     }

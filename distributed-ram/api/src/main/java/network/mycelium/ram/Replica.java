@@ -13,8 +13,8 @@ public interface Replica {
 
     Status status();
 
-    /// Stops replication; the guest continues here. Its output is buffered until the backup has agreed or is known to
-    /// be gone.
+    /// Stops replication; the guest continues here. Its output is buffered until the backup has agreed or is known
+    /// to be gone.
     void stop();
 
     /// Migrates the guest to the backup, with a pause of some milliseconds. [Replication.Owner#moved] reports

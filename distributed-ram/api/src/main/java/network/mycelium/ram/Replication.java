@@ -18,8 +18,9 @@ public interface Replication {
     /// @throws IOException in one line for people, if the guest is replicated already, or the member takes no copy
     Replica replicate(Guest guest, PeerId backup, Owner owner) throws IOException;
 
-    /// Call this for a guest that kept running while this node's process restarted, before releasing any of its output.
-    /// If it had a standby, it may have failed over: its output is buffered, and its owner is notified of the outcome.
+    /// Call this for a guest that kept running while this node's process restarted, before releasing any of its
+    /// output. If it had a standby, it may have failed over: its output is buffered, and its owner is notified of
+    /// the outcome.
     ///
     /// @return false if it had no copy, and may be heard
     boolean reclaim(Guest guest, Owner owner) throws IOException;
@@ -45,12 +46,12 @@ public interface Replication {
         /// @param why for people
         void unprotected(String why);
 
-        /// The guest has resumed elsewhere. The owner must stop the paused one here, whose buffered output was never
-        /// released.
+        /// The guest has resumed elsewhere. The owner must stop the paused one here, whose buffered output was
+        /// never released.
         void moved();
 
-        /// The guest [has failed][Guest#hasFailed] here, and the owner must stop it. The backup may fail to take over;
-        /// the disk here is then the only one left.
+        /// The guest [has failed][Guest#hasFailed] here, and the owner must stop it. The backup may fail to
+        /// take over; the disk here is then the only one left.
         default void failed() {
             moved();
         }

@@ -25,14 +25,14 @@ public interface Standby extends AutoCloseable {
     /// The guest's state is complete, so it can resume from now on. Must not block.
     default void complete() {}
 
-    /// Whether it can still resume the guest. Otherwise it is discarded, and the primary seeks another backup. Called
-    /// often: must return at once.
+    /// Whether it can still resume the guest. Otherwise it is discarded, and the primary seeks another backup.
+    /// Called often: must return at once.
     default boolean isReady() {
         return true;
     }
 
-    /// Whether the resumed guest has a right to run other than the fencing lease of its failover, which is held until
-    /// then. Called often: must return at once.
+    /// Whether the resumed guest has a right to run other than the fencing lease of its failover, which is held
+    /// until then. Called often: must return at once.
     default boolean isSettled() {
         return true;
     }

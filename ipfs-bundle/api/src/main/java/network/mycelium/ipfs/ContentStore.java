@@ -22,8 +22,8 @@ public interface ContentStore {
     /// @throws IOException if there is none, or nobody has it
     InputStream open(String path) throws IOException;
 
-    /// Writes a file or a directory tree to this host, completely or not at all. Symbolic links that lead out of it are
-    /// skipped.
+    /// Writes a file or a directory tree to this host, completely or not at all. Symbolic links that lead out of it
+    /// are skipped.
     ///
     /// @param path as for [#open]
     /// @param target where nothing is yet

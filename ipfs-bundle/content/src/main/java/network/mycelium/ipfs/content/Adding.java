@@ -107,8 +107,8 @@ public final class Adding implements AutoCloseable {
         return directory.finish();
     }
 
-    /// Adds what is in a tar archive, as the directory that it would be unpacked into: POSIX.1-2001 (pax), and GNU's
-    /// long names.
+    /// Adds what is in a tar archive, as the directory that it would be unpacked into: POSIX.1-2001 (pax), and
+    /// GNU's long names.
     ///
     /// @param archive read to its end; the caller closes it
     /// @throws network.mycelium.tar.TarException if it is corrupt or has an invalid entry; nothing is stored then

@@ -35,8 +35,8 @@ final class Inbox implements ProtocolHandler {
     private final BufferBudget room = new BufferBudget(12 << 20, 4 << 20);
     private final Map<PeerId, Visitor> visitors = new ConcurrentHashMap<>();
 
-    /// A peer with open streams. Its requests and unsolicited blocks are charged to a time budget. When that is used
-    /// up, reading waits, which blocks the sender too.
+    /// A peer with open streams. Its requests and unsolicited blocks are charged to a time budget. When that is
+    /// used up, reading waits, which blocks the sender too.
     private static final class Visitor {
         private static final long WANT = TimeUnit.SECONDS.toNanos(1) / 20_000;
         private static final long UNASKED_BYTE = TimeUnit.SECONDS.toNanos(1) / (32 << 20);

@@ -54,8 +54,8 @@ public final class Host {
         return own.run(words);
     }
 
-    /// The resources that containers use on a host: network namespaces, interfaces, mounts, cgroups, runc state, and
-    /// processes in its network. After the last container, the list is as it was before the first.
+    /// The resources that containers use on a host: network namespaces, interfaces, mounts, cgroups, runc state,
+    /// and processes in its network. After the last container, the list is as it was before the first.
     public List<String> traces() throws IOException {
         Stream<String> processes = processes().stream()
                 .map(process -> "process " + process.info().commandLine().orElse("that ended"));

@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.Container.State;
-import network.mycelium.containers.runtime.health.HealthProbe;
 import network.mycelium.containers.runtime.health.HealthMonitor;
+import network.mycelium.containers.runtime.health.HealthProbe;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
-import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
+import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.Supervised;
 
 /// The runs of a container's program, one after the other: a thread waits for the end of each, and begins the next if
@@ -134,7 +134,8 @@ final class Lifecycle {
         Condition condition = spec.health().isPresent() ? Condition.STARTING : Condition.HEALTHY;
         change(new Now(State.RUNNING, condition, now.exitCode(), now.fault(), restarts, 0));
         monitor = spec.health()
-                .map(health -> new HealthMonitor(health, new HealthProbe(health, commands), found -> found(next, found)))
+                .map(health ->
+                        new HealthMonitor(health, new HealthProbe(health, commands), found -> found(next, found)))
                 .map(each -> Thread.ofVirtual().name("health of " + spec.id()).start(each))
                 .orElse(null);
     }

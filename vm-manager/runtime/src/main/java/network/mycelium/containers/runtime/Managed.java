@@ -11,8 +11,8 @@ import network.mycelium.containers.runtime.session.Attached;
 import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
-import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
+import network.mycelium.containers.runtime.supervise.Machine;
 
 /// A container that this process looks after.
 final class Managed implements Container {

@@ -17,8 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.SpecFile;
-import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
+import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.Supervised;
 import network.mycelium.containers.runtime.supervise.Watchdog;
 
@@ -84,8 +84,8 @@ public final class Runtime implements AutoCloseable {
         listeners.add(listener);
     }
 
-    /// The containers of an earlier runtime: running ones are adopted, and exited ones are restarted if their specs say
-    /// so.
+    /// The containers of an earlier runtime: running ones are adopted, and exited ones are restarted if their specs
+    /// say so.
     public List<Container> found() {
         return found;
     }

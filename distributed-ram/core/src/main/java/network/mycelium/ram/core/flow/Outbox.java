@@ -124,8 +124,8 @@ public final class Outbox {
         return missing.size();
     }
 
-    /// Resends the parts of stalled paths. Parts that were never sent go first, while another path delivers them. Call
-    /// this periodically.
+    /// Resends the parts of stalled paths. Parts that were never sent go first, while another path delivers them.
+    /// Call this periodically.
     ///
     /// @return how many parts, for each of those paths
     public Map<Integer, Integer> stalled(long now) {

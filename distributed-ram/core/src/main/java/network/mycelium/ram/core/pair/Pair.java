@@ -66,8 +66,8 @@ public final class Pair {
 
         void giveFence();
 
-        /// This side continues alone. Persist that first, so that it survives a restart; then call [#wentOn], and then
-        /// release the guest's output.
+        /// This side continues alone. Persist that first, so that it survives a restart; then call [#wentOn],
+        /// and then release the guest's output.
         void goOn();
 
         /// The guest continues on the other side, or nowhere. The instance here stops, and its output is never
@@ -129,8 +129,8 @@ public final class Pair {
         return state == State.TOGETHER && (isLate || given >= answered);
     }
 
-    /// Whether this side continued by the fence and still holds it. Until then the guest can have no new backup, which
-    /// could not acquire the fence.
+    /// Whether this side continued by the fence and still holds it. Until then the guest can have no new backup,
+    /// which could not acquire the fence.
     public boolean keepsFence() {
         return keepsFence != Long.MAX_VALUE;
     }

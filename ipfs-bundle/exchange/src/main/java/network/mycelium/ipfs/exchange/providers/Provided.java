@@ -41,7 +41,8 @@ final class Provided {
         if (blocks.size() >= MAX && !blocks.containsKey(hash)) {
             return false;
         }
-        blocks.merge(hash, new Announcement(now, Set.of(), 0), (old, fresh) -> new Announcement(now, old.to(), old.at()));
+        blocks.merge(
+                hash, new Announcement(now, Set.of(), 0), (old, fresh) -> new Announcement(now, old.to(), old.at()));
         return true;
     }
 

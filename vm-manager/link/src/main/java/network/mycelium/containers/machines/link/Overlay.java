@@ -177,8 +177,8 @@ public final class Overlay implements AutoCloseable {
         return queue;
     }
 
-    /// Receives packets from another node until the stream ends. The stream outlives this overlay if that is closed and
-    /// replaced, because the sender does not know about it.
+    /// Receives packets from another node until the stream ends. The stream outlives this overlay if that is closed
+    /// and replaced, because the sender does not know about it.
     ///
     /// @param current has the next packet; gives null while there is none, and packets are dropped
     /// @throws IOException if the stream breaks, or has anything else than packets

@@ -135,8 +135,8 @@ public final class Machine implements Guest {
         return Snapshot.take(this, folder, true);
     }
 
-    /// Saves a snapshot of a VM that will be [removed][#remove] now and soon resume with its current disk. The VM stays
-    /// paused.
+    /// Saves a snapshot of a VM that will be [removed][#remove] now and soon resume with its current disk. The VM
+    /// stays paused.
     public Snapshot suspend(Path folder) throws IOException {
         qemuProcess.toEnd();
         return Snapshot.take(this, folder, false);

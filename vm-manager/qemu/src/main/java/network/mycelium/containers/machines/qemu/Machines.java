@@ -82,8 +82,8 @@ public final class Machines implements GuestHost {
         }
     }
 
-    /// Resumes a VM from a [Machine#snapshot], as if no time had passed. Its [Host] supplies the disk, which must be
-    /// that of the snapshot.
+    /// Resumes a VM from a [Machine#snapshot], as if no time had passed. Its [Host] supplies the disk, which must
+    /// be that of the snapshot.
     public Machine restore(Snapshot snapshot) throws IOException {
         return snapshot.restore(this);
     }

@@ -57,8 +57,8 @@ final class QemuProcess {
         return description.spec().name();
     }
 
-    /// The guest's memory, which is removed with the container. Its directory is mounted only there, so the path leads
-    /// through the process.
+    /// The guest's memory, which is removed with the container. Its directory is mounted only there, so the path
+    /// leads through the process.
     Path memory() {
         return Path.of("/proc", Long.toString(container.pid()), "root").resolve(inRoot(CommandLine.MEMORY));
     }

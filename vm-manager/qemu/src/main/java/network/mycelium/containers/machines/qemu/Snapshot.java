@@ -47,8 +47,8 @@ public record Snapshot(Path folder, Description description, Instant taken, long
     /// @param disk empty if the machine ends here: then its disk is what it is
     private record Still(Optional<Devices.Kept> disk, byte[] devices) {}
 
-    /// The VM runs while most of its memory is copied, and again while its disk is. It is paused for the rest of the
-    /// memory and for its devices.
+    /// The VM runs while most of its memory is copied, and again while its disk is. It is paused for the rest of
+    /// the memory and for its devices.
     ///
     /// @param goesOn if false, the VM stays paused and its disk is not copied
     static Snapshot take(Machine machine, Path folder, boolean goesOn) throws IOException {

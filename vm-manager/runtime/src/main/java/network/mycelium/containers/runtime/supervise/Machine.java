@@ -75,7 +75,8 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
     }
 
     public ContainerPaths place(String id) {
-        return new ContainerPaths(containers().resolve(id), home.resolve("containers").resolve(id), logs().resolve(id));
+        return new ContainerPaths(
+                containers().resolve(id), home.resolve("containers").resolve(id), logs().resolve(id));
     }
 
     /// The cgroup of all containers, or of one. Names with a dot do not belong to a container.
@@ -193,8 +194,8 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
         return builder.start();
     }
 
-    /// The supervisor processes of a directory, including those of an earlier node process. The script's subshells have
-    /// the same name.
+    /// The supervisor processes of a directory, including those of an earlier node process. The script's subshells
+    /// have the same name.
     public List<ProcessHandle> supervisors(String what, Path folder) {
         List<String> wanted = List.of("sh", state.resolve(SCRIPT).toString(), what, folder.toString());
         return ProcessHandle.allProcesses()

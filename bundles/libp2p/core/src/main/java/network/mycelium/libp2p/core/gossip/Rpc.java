@@ -71,8 +71,8 @@ public record Rpc(
         return !subscriptions.isEmpty() || !graft.isEmpty() || !prune.isEmpty();
     }
 
-    /// Skips oversized topics, ids and records, and messages with such fields: the forwarding peer need not be their
-    /// author.
+    /// Skips oversized topics, ids and records, and messages with such fields: the forwarding peer need not be
+    /// their author.
     ///
     /// @throws IllegalArgumentException if the bytes are no RPC or hold more entries than any proper one
     public static Rpc parse(byte[] bytes) {

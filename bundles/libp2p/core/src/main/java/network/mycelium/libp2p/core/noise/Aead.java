@@ -18,17 +18,17 @@ enum Aead {
     /// What every libp2p peer has.
     CHACHA_POLY("ChaCha20-Poly1305", "ChaCha20", -1),
 
-    /// Up to seven times as fast if the CPU has AES instructions. No key may seal more than 2^56 bytes (section 14),
-    /// which 2^40 messages could reach.
+    /// Up to seven times as fast if the CPU has AES instructions. No key may seal more than 2^56 bytes (section
+    /// 14), which 2^40 messages could reach.
     AES_GCM("AES/GCM/NoPadding", "AES", 1L << 40);
 
     private final String algorithm;
     private final String keyAlgorithm;
     private final long end;
 
-    /// Pooled per process, because a JDK cipher needs two kilobytes and is initialized for each message anyway. Sealing
-    /// and opening have separate pools, because the JDK refuses to repeat a key and nonce, and both ends may be in one
-    /// process.
+    /// Pooled per process, because a JDK cipher needs two kilobytes and is initialized for each message anyway.
+    /// Sealing and opening have separate pools, because the JDK refuses to repeat a key and nonce, and both ends
+    /// may be in one process.
     private final Deque<Cipher> sealing = new ConcurrentLinkedDeque<>();
 
     private final Deque<Cipher> opening = new ConcurrentLinkedDeque<>();
