@@ -48,6 +48,7 @@ class RetiredWordsTest {
             strings = {
                 "Set `patience`, or ``a `folder` name``.",
                 "Set patience.seconds or --processors.",
+                "[processor seconds:number, processors:number]",
                 "See [ADR 37](0037-connections.md#roll-out) and https://example.org/?folder.",
                 "Amend the charter, then roll out the version; the VM fails over.",
                 "Go `1.25` on Linux needs no annotation processor."
