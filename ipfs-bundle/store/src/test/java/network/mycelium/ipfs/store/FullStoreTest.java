@@ -57,7 +57,7 @@ class FullStoreTest {
                 put = fill(store, hold);
                 assertThat(put).hasSizeGreaterThan(150);
                 assertThatThrownBy(() -> hold.put(block(-1)))
-                        .hasMessageContaining("%,d bytes of %,d".formatted(blocks.bytes(), QUOTA));
+                        .hasMessageContaining("%,d of %,d bytes".formatted(blocks.bytes(), QUOTA));
                 store.pins().add(put.getFirst().cid(), "", true, Dags.source(List.of()));
             }
             try (Hold hold = store.hold()) {

@@ -76,7 +76,7 @@ class VectorsTest {
     @Test
     void what_is_no_multibase_is_refused_with_a_reason() {
         assertThatThrownBy(() -> Multibase.decode("?abc")).hasMessageContaining("Unknown multibase prefix");
-        assertThatThrownBy(() -> Multibase.decode("f0g")).hasMessageContaining("it holds g");
+        assertThatThrownBy(() -> Multibase.decode("f0g")).hasMessageContaining("it contains g");
         assertThatThrownBy(() -> Multibase.decode("cbnbswy3dp")).hasMessageContaining("not padded");
     }
 

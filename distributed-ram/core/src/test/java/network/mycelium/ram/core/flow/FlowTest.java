@@ -35,7 +35,7 @@ class FlowTest {
                 List.of("", "linear", "linear 0.7 NaN", "linear 0.7 0.9 2", "steep 0.7 0.9", "custom 0 1")) {
             assertThatThrownBy(() -> Throttle.parse(wrong)).hasMessageContaining(": expected linear");
         }
-        assertThatThrownBy(() -> Throttle.parse("linear 1 0.9")).hasMessageContaining("not from 1.0");
+        assertThatThrownBy(() -> Throttle.parse("linear 1 0.9")).hasMessageContaining("not 1.0");
         assertThatThrownBy(() -> Throttle.parse("custom 0 1 0.5")).hasMessageContaining("pairs of numbers");
     }
 

@@ -97,7 +97,7 @@ class ProtoReaderTest {
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> fields(hex("0b".repeat(101) + "0c".repeat(101))))
-                .withMessageContaining("more than 100 groups");
+                .withMessageContaining("more than 100 deep");
         assertThat(fields(hex("0b".repeat(100) + "0c".repeat(100)))).containsExactly(1);
     }
 
@@ -116,7 +116,7 @@ class ProtoReaderTest {
     void a_known_field_of_another_wire_type_is_an_error() {
         var in = new ProtoReader(hex("08 01"));
         assertThat(in.next()).isEqualTo(1);
-        assertThatIllegalArgumentException().isThrownBy(in::bytes).withMessageContaining("wire type 0 where 2 belongs");
+        assertThatIllegalArgumentException().isThrownBy(in::bytes).withMessageContaining("wire type 0; expected 2");
     }
 
     @Test
