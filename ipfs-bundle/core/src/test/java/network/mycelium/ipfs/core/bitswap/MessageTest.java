@@ -107,7 +107,9 @@ class MessageTest {
         assertThatIllegalArgumentException().isThrownBy(() -> MessageReader.read(nothing, Message.MAX + 1, true));
         byte[] block = of(Payload.of(Block.of(Multicodec.RAW, new byte[Block.MAX + 1])))
                 .toBytes();
-        assertThatIllegalArgumentException().isThrownBy(() -> read(block)).withMessageContaining("the limit is 2097152");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(block))
+                .withMessageContaining("the limit is 2097152");
         byte[] presences = new Message(
                         List.of(),
                         false,
