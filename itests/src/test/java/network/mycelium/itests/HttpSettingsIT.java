@@ -66,7 +66,7 @@ class HttpSettingsIT {
             node.send("component", "load", "http").ok();
             assertThat(home.resolve("run/http-port")).doesNotExist();
             await().untilAsserted(() -> assertThat(node.send("node", "health").err())
-                    .contains("HTTP does not listen", "in the open. Set tls"));
+                    .contains("HTTP does not listen", "unencrypted. Set tls"));
 
             set("host = 127.0.0.1", "port = 0", "tls = true");
             await().until(() -> Files.exists(home.resolve("run/http-port")));

@@ -36,8 +36,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// The HTTP server of this node, as its settings have it. Where they make no sense, or the port is taken, it does not
-/// listen, and `node health` says why; the bundle stays, so that mended settings are enough.
+/// The HTTP server of this node, configured by its settings. If they are invalid or the port is in use, it does not
+/// listen, and `node health` gives the reason. The bundle stays active, so corrected settings apply at once.
 @Component(
         service = {HttpNode.class, HealthCheck.class, UnusableSettings.class},
         immediate = true,
@@ -67,14 +67,14 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         this.portFile = home.resolve("run/http-port");
         try {
             server = listen(context, runner);
-            // As a whole: whoever waits for it reads it at once.
+            // Atomic, because a client may read the file as soon as it exists.
             AtomicFiles.write(portFile, Integer.toString(server.port()));
             LOG.log(Level.INFO, "HTTP listens on {0}", url());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             close();
             problem = new Problem(
                     "HTTP does not listen on %s port %d: %s".formatted(config.host(), config.port(), e.getMessage()),
-                    "Mend it with `node config %s`, or free the port.".formatted(PID));
+                    "Correct the settings with `node config %s`, or free the port.".formatted(PID));
             LOG.log(Level.ERROR, problem.problem());
         }
     }
@@ -83,10 +83,10 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         InetAddress host = address(config.host());
         if (!config.tls() && !host.isLoopbackAddress()) {
             throw new IllegalArgumentException(
-                    "tokens must not go over a network in the open. Set tls, or let host be a loopback address.");
+                    "tokens must not cross a network unencrypted. Set tls, or set host to a loopback address.");
         }
         if (config.port() < 0 || config.port() > 0xffff || config.max_connections() < 1) {
-            throw new IllegalArgumentException("port is 0 to 65535, and max.connections at least 1.");
+            throw new IllegalArgumentException("port must be 0 to 65535, and max.connections at least 1.");
         }
         var access = new AccessFilter(
                 new Origins(List.of(config.hosts())),
@@ -101,7 +101,7 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
-            throw new IOException(host + " is no address of this machine", e);
+            throw new IOException(host + " is not an address of this host", e);
         }
     }
 
@@ -110,7 +110,7 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
             return Optional.empty();
         }
         if (config.certificate().isEmpty() != config.key().isEmpty()) {
-            throw new IllegalArgumentException("certificate and key are set both, or neither.");
+            throw new IllegalArgumentException("set both certificate and key, or neither.");
         }
         certificates = config.certificate().isEmpty()
                 ? Certificates.selfSigned(state, Clock.systemUTC())
@@ -158,7 +158,7 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
             problems.add(new Problem(
                     "%d lines of state/http/tokens cannot be read; those tokens are refused."
                             .formatted(tokens.damaged()),
-                    "Make these tokens anew, and take the lines out."));
+                    "Create these tokens again, and remove the lines."));
         }
         return new Finding(server == null ? "not listening" : url(), problems);
     }

@@ -26,7 +26,7 @@ public final class AccessFilter extends HttpFilter {
     private static final Set<String> READING = Set.of("GET", "HEAD");
     private static final String BEARER = "Bearer ";
     private static final String METRICS = "/metrics";
-    /// What means the same to whoever reads it: nothing in it is encoded, climbs or is left out. `/%61pi/` is `/api/`
+    /// An unambiguous path, without encoded characters, dot segments or empty segments. `/%61pi/` is `/api/`
     /// to a servlet, so no other path is open.
     private static final Pattern PLAIN = Pattern.compile("/|(/(?!\\.\\.?(/|$))[\\w.~-]+)+/?");
 
@@ -71,7 +71,7 @@ public final class AccessFilter extends HttpFilter {
             refuse(request, response, authorization != null);
         } else if (!token.get().allows(least(request))) {
             Replies.error(
-                    response, HttpServletResponse.SC_FORBIDDEN, token.get().refusal("this", least(request)));
+                    response, HttpServletResponse.SC_FORBIDDEN, token.get().refusal("this request", least(request)));
         } else {
             chain.doFilter(new Caller(request, token.get()), response);
         }
@@ -108,17 +108,17 @@ public final class AccessFilter extends HttpFilter {
             if (wait.isPositive()) {
                 response.setHeader("Retry-After", Long.toString(wait.toSeconds() + 1));
                 Replies.error(
-                        response, 429, "Too many wrong tokens came from this address. Wait, and send the right one.");
+                        response, 429, "Too many invalid tokens from this address. Wait, and retry with a valid one.");
                 return;
             }
-            LOG.log(Level.WARNING, "a wrong token came from {0}", request.getRemoteAddr());
+            LOG.log(Level.WARNING, "received an invalid token from {0}", request.getRemoteAddr());
         }
         response.setHeader("WWW-Authenticate", "Bearer");
         Replies.error(
                 response,
                 HttpServletResponse.SC_UNAUTHORIZED,
                 tried
-                        ? "This token is wrong, revoked or expired. `http token new NAME` in the node's shell makes one."
-                        : "This takes a token, in the header Authorization: Bearer TOKEN. `http token new NAME` in the node's shell makes one.");
+                        ? "This token is wrong, revoked or expired. `http token new NAME` in the node's shell creates one."
+                        : "This request requires a token in the header Authorization: Bearer TOKEN. `http token new NAME` in the node's shell creates one.");
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /// Slows down who tries tokens: an address has [#ALLOWED] wrong ones, and gets one more each [#AGAIN]. Right tokens are
-/// never refused, so nobody locks out others by guessing. Safe from any thread.
+/// never refused, so nobody locks out others by guessing. Thread-safe.
 public final class FailedAttempts {
     static final int ALLOWED = 10;
     static final Duration AGAIN = Duration.ofSeconds(6);

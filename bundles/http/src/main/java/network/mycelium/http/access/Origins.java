@@ -29,7 +29,7 @@ public final class Origins {
     Optional<String> refuse(String host, String origin, String site, String scheme) {
         if (host != null && !isOwn(host)) {
             return Optional.of(
-                    "%s is no name of this node. Use its address, or add the name to the setting hosts of network.mycelium.http."
+                    "%s is not an allowed host name of this node. Use its address, or add the name to the setting hosts of network.mycelium.http."
                             .formatted(shortened(host)));
         }
         if (origin != null && !origin.equals(scheme + "://" + host)) {

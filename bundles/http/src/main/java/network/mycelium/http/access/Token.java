@@ -6,7 +6,7 @@ import network.mycelium.node.command.Access;
 
 /// What is kept of a token: who has it and what it allows, and not the token itself.
 ///
-/// @param id names it, also where its name is given anew
+/// @param id identifies the token, even if its name is reused
 /// @param hash SHA-256 of the token, hexadecimal
 /// @param signs whether its bearer may give commands that use the node's key, as its operator does
 /// @param expires empty: never
@@ -22,6 +22,6 @@ public record Token(
 
     /// What to tell its bearer where it does not allow something.
     public String refusal(String what, Access least) {
-        return "The token %s has %s access; %s takes %s.".formatted(name, access.text(), what, least.text());
+        return "The token %s has %s access; %s requires %s.".formatted(name, access.text(), what, least.text());
     }
 }

@@ -39,7 +39,7 @@ final class TokenFile {
         }
         if (lines.isEmpty() || !lines.getFirst().equals(HEAD)) {
             throw new IOException(
-                    "%s does not begin with \"%s\": it is damaged, or of another version. Move it away and make tokens anew."
+                    "%s does not begin with \"%s\": it is damaged, or of another version. Move it away and create the tokens again."
                             .formatted(file, HEAD));
         }
         List<Token> tokens = new ArrayList<>();

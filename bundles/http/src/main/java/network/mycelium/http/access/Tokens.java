@@ -19,8 +19,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
-/// Who may use the HTTP API: whoever shows a token. A token is 256 random bits; of it only the SHA-256 is kept, which
-/// is enough because nobody guesses so many bits. Safe from any thread.
+/// The tokens that grant access to the HTTP API. A token is 256 random bits; of it only the SHA-256 is kept, which
+/// is enough because nobody guesses so many bits. Thread-safe.
 @Component(service = Tokens.class)
 public final class Tokens {
     /// What a token begins with, so that it is known for one wherever it lies about.
@@ -65,14 +65,14 @@ public final class Tokens {
             throws IOException {
         if (!name.matches(NAME)) {
             throw new IllegalArgumentException(
-                    "%s is no name for a token: letters and digits, spaces, dots and dashes, 64 at most."
+                    "Invalid token name \"%s\": expected at most 64 letters, digits, spaces, dots and dashes."
                             .formatted(name));
         }
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         List<Token> tokens = new ArrayList<>(content.tokens());
         if (tokens.stream().anyMatch(token -> token.name().equals(name))) {
             throw new IllegalArgumentException(
-                    "There is a token %s already: revoke it first, or take another name.".formatted(name));
+                    "There is a token %s already: revoke it first, or choose another name.".formatted(name));
         }
         if (tokens.size() >= MAX) {
             throw new IllegalStateException("There are %d tokens, which is the limit: revoke some.".formatted(MAX));

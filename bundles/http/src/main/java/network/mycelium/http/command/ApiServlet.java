@@ -74,7 +74,7 @@ public final class ApiServlet extends HttpServlet {
             Replies.error(
                     response,
                     HttpServletResponse.SC_METHOD_NOT_ALLOWED,
-                    "%s is called by %s.".formatted(route.name(), method));
+                    "%s requires the method %s.".formatted(route.name(), method));
         } else {
             call(route, request, response);
         }
@@ -90,7 +90,7 @@ public final class ApiServlet extends HttpServlet {
             Replies.error(
                     response,
                     HttpServletResponse.SC_FORBIDDEN,
-                    "%s uses the key of this node: that takes a token made with --operator.".formatted(route.name()));
+                    "%s uses the key of this node: it requires a token created with --operator.".formatted(route.name()));
             return;
         }
         Optional<CallerSlots.Slot> slot = slots.take(token.id(), false);
@@ -99,7 +99,7 @@ public final class ApiServlet extends HttpServlet {
             Replies.error(
                     response,
                     429,
-                    "This node runs %d commands for one token at once, and %d for all; try again."
+                    "Too many concurrent commands: the limit is %d per token and %d in total. Retry later."
                             .formatted(AT_ONCE_PER_TOKEN, AT_ONCE));
             return;
         }

@@ -55,7 +55,7 @@ public final class Bodies {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new Refused(400, "The body is not in UTF-8; send it so.");
+            throw new Refused(400, "The body is not valid UTF-8.");
         }
     }
 
@@ -77,14 +77,14 @@ public final class Bodies {
                 reader.interrupt();
                 // The request is this thread's alone again before it is answered.
                 reader.join();
-                throw new Refused(408, "The body did not come within %d seconds.".formatted(limit.toSeconds()));
+                throw new Refused(408, "The body did not arrive within %d seconds.".formatted(limit.toSeconds()));
             }
             return task.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof Refused refused ? refused : new Refused(400, "The body broke off.");
+            throw e.getCause() instanceof Refused refused ? refused : new Refused(400, "The body is incomplete.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(503, "The node stops.");
+            throw new Refused(503, "The node is stopping.");
         }
     }
 

@@ -132,7 +132,7 @@ final class CommandRoutes {
         Map<?, ?> object = object(body.isBlank() ? Map.of() : parse(body), "The body");
         for (Object name : object.keySet()) {
             if (!name.equals("words") && !name.equals("options")) {
-                throw new UsageException("The body has words and options, and no %s.".formatted(name));
+                throw new UsageException("Unknown field %s in the body: expected words and options.".formatted(name));
             }
         }
         object(object.containsKey("options") ? object.get("options") : Map.of(), "options")
@@ -161,7 +161,7 @@ final class CommandRoutes {
         if (value instanceof Map<?, ?> map) {
             return map;
         }
-        throw new UsageException(what + " is an object.");
+        throw new UsageException(what + " must be an object.");
     }
 
     private static String text(Object value) {

@@ -82,7 +82,7 @@ final class OpenApi {
                                         ? ""
                                         : command.declaration().details() + " ",
                                 (route.name() + " " + command.usage()).strip(),
-                                command.usesKey() ? " It takes a token made with --operator." : ""));
+                                command.usesKey() ? " It requires a token created with --operator." : ""));
         operation.put("security", List.of(Map.of("token", List.of(route.access().text()))));
         if (route.reads()) {
             operation.put("parameters", parameters(route));
@@ -107,7 +107,7 @@ final class OpenApi {
                     Map.of("schema", AnswerSchema.of(route.command().answer()));
             return Map.of("description", "Done.", "content", Map.of("application/json", schema));
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "what {0} answers is not described: {1}", route.name(), e.getMessage());
+            LOG.log(Level.WARNING, "the response schema of {0} is invalid: {1}", route.name(), e.getMessage());
             return Map.of("$ref", "#/components/responses/200");
         }
     }

@@ -6,7 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/// Answers GET and HEAD, and says so to whoever tries something else.
+/// Serves GET and HEAD, and refuses other methods with 405.
 public abstract class ReadOnlyServlet extends HttpServlet {
     private static final long serialVersionUID = 1;
 
@@ -20,7 +20,7 @@ public abstract class ReadOnlyServlet extends HttpServlet {
                 Replies.error(
                         response,
                         HttpServletResponse.SC_METHOD_NOT_ALLOWED,
-                        "%s can only be read, by GET.".formatted(request.getRequestURI()));
+                        "%s supports only GET and HEAD.".formatted(request.getRequestURI()));
             }
         }
     }

@@ -32,7 +32,7 @@ public final class Replies {
         try {
             response.getOutputStream().write(bytes);
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "an answer was not taken", e);
+            LOG.log(Level.DEBUG, "the client did not read the response", e);
         }
     }
 }

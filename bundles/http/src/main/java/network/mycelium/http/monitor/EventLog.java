@@ -15,9 +15,8 @@ import network.mycelium.node.event.NodeEvent;
 import network.mycelium.node.event.NodeEventListener;
 import org.osgi.service.component.annotations.Component;
 
-/// The last events of this node, numbered from 1, for readers each at his own pace. It holds [#MAX_EVENTS] and
-/// [#MAX_CHARS] at most, whoever reads how slowly: then the oldest go, and who has not read them is told. Safe from any
-/// thread.
+/// The last events of this node, numbered from 1, for independent readers. It holds at most [#MAX_EVENTS] and
+/// [#MAX_CHARS]. Beyond that it drops the oldest events, and notifies readers that missed them. Thread-safe.
 @Component(service = {EventLog.class, NodeEventListener.class})
 public final class EventLog implements NodeEventListener {
     private static final Logger LOG = System.getLogger(EventLog.class.getName());
@@ -43,7 +42,7 @@ public final class EventLog implements NodeEventListener {
         try {
             Json.write(json, data);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "an event of kind {0} is not told: {1}", event.kind(), e.getMessage());
+            LOG.log(Level.WARNING, "an event of kind {0} was dropped: {1}", event.kind(), e.getMessage());
             return;
         }
         add(event.kind(), json.toString());

@@ -29,7 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /// `/api/v1/events`: what changes on this node, as server-sent events ([HTML,
 /// 9.2](https://html.spec.whatwg.org/multipage/server-sent-events.html)). An id is that of this start of the component,
-/// and a number; who comes back with `Last-Event-ID` goes on there. Where events were missed, by a restart or because
+/// and a number; a client resumes with `Last-Event-ID`. Where events were missed, by a restart or because
 /// their reader was slow, there is an event `lost` in their place.
 @Component(
         service = Servlet.class,
@@ -85,7 +85,7 @@ public final class EventsServlet extends ReadOnlyServlet {
             Replies.error(
                     response,
                     429,
-                    "Events are sent to %d readers with one token at once, and to %d in all; end one of yours."
+                    "Too many event streams: the limit is %d per token and %d in total. Close one."
                             .formatted(READERS_PER_TOKEN, READERS));
             return;
         }
@@ -93,7 +93,7 @@ public final class EventsServlet extends ReadOnlyServlet {
             begin(response);
             send(request, response, token);
         } catch (IOException e) {
-            LOG.log(Level.INFO, "{0} gets no more events: {1}", token.name(), e.getMessage());
+            LOG.log(Level.INFO, "closed the event stream of {0}: {1}", token.name(), e.getMessage());
         } catch (InterruptedException e) {
             // The server stops.
             Thread.currentThread().interrupt();
@@ -107,7 +107,7 @@ public final class EventsServlet extends ReadOnlyServlet {
         var text = new StringBuilder();
         long at = begin(text, request.getHeader("Last-Event-ID"));
         while (true) {
-            // Without data it is no event, but tells that the connection lives, and where to go on.
+            // Without data it is no event, but a keepalive with the position to resume from.
             id(text, at).append('\n');
             OutputStream out = response.getOutputStream();
             out.write(text.toString().getBytes(StandardCharsets.UTF_8));
@@ -130,7 +130,7 @@ public final class EventsServlet extends ReadOnlyServlet {
     }
 
     /// @param id the last that the reader has, or null
-    /// @return number of the event after which to go on
+    /// @return number of the event after which to resume
     private long begin(StringBuilder text, String id) {
         if (id == null) {
             return log.last();
@@ -149,7 +149,7 @@ public final class EventsServlet extends ReadOnlyServlet {
                 new Entry(
                         number,
                         "lost",
-                        Json.error("Events before this one are not kept any more: ask anew for what you show.")));
+                        Json.error("Earlier events are no longer available. Query the current state again.")));
     }
 
     private void event(StringBuilder text, Entry entry) {

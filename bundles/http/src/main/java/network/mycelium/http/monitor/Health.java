@@ -15,7 +15,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /// Whether this node is well, as `node health` finds it; asked once in [#FRESH] at most, however many want to know.
-/// Safe from any thread.
+/// Thread-safe.
 @Component(service = Health.class)
 public final class Health {
     static final Duration FRESH = Duration.ofSeconds(1);

@@ -37,7 +37,7 @@ public final class MetricsServlet extends ReadOnlyServlet {
             Replies.error(
                     response,
                     HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-                    "No bundle gathers metrics on this node; `node health` tells if one is missing.");
+                    "No bundle provides metrics on this node. See `node health`.");
             return;
         }
         var text = new StringBuilder();

@@ -32,8 +32,8 @@ import network.mycelium.node.text.TextFile;
 import network.mycelium.support.loop.ControlLoop;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-/// The server's certificate and key, from PEM files; when these change they are read anew, within a few seconds. What
-/// cannot be read then leaves those in use that were.
+/// The server's certificate and key, from PEM files; they are reloaded within a few seconds of a change. If
+/// the new files are invalid, the previous ones stay in use.
 public final class Certificates implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Certificates.class.getName());
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -64,7 +64,7 @@ public final class Certificates implements AutoCloseable {
         loop.start();
     }
 
-    /// Those in a folder, made there at the first use.
+    /// The certificate and key in a directory, generated at first use.
     public static Certificates selfSigned(Path folder, Clock clock) throws IOException, GeneralSecurityException {
         Path certificate = folder.resolve("certificate.pem");
         Path key = folder.resolve("key.pem");
@@ -159,7 +159,7 @@ public final class Certificates implements AutoCloseable {
                     .map(X509Certificate.class::cast)
                     .toList();
             if (chain.isEmpty()) {
-                throw new GeneralSecurityException(certificate + " holds no certificate in PEM.");
+                throw new GeneralSecurityException(certificate + " contains no certificate in PEM.");
             }
             return chain;
         }
@@ -172,7 +172,7 @@ public final class Certificates implements AutoCloseable {
         int to = text.indexOf("-----END PRIVATE KEY-----");
         if (from < 0 || to < from) {
             throw new GeneralSecurityException(
-                    "%s holds no private key in PKCS #8. `openssl pkcs8 -topk8 -nocrypt` writes one.".formatted(key));
+                    "%s contains no private key in PKCS #8. `openssl pkcs8 -topk8 -nocrypt` writes one.".formatted(key));
         }
         byte[] bytes;
         try {
@@ -184,10 +184,10 @@ public final class Certificates implements AutoCloseable {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(bytes));
             } catch (InvalidKeySpecException e) {
-                LOG.log(Level.DEBUG, "{0} is no {1} key", key, algorithm);
+                LOG.log(Level.DEBUG, "{0} is not a key of type {1}", key, algorithm);
             }
         }
-        throw new GeneralSecurityException("%s holds no EC, RSA or Ed25519 key.".formatted(key));
+        throw new GeneralSecurityException("%s contains no EC, RSA or Ed25519 key.".formatted(key));
     }
 
     /// PEM as an editor saved it. DER, which begins with the tag of a sequence, stays as it is.

@@ -23,13 +23,13 @@ final class JsonErrors implements Request.Handler {
     private static String message(int status) {
         return switch (status) {
             case HttpStatus.BAD_REQUEST_400 ->
-                "This request is not understood: its path, query or headers are not as HTTP has them.";
+                "Malformed request: invalid path, query or headers.";
             case HttpStatus.NOT_FOUND_404 ->
                 "There is nothing here; `help` in a shell lists the commands, each under /api/v1/SCOPE/COMMAND.";
             case HttpStatus.PAYLOAD_TOO_LARGE_413 -> "The body is too large.";
             case HttpStatus.URI_TOO_LONG_414, HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431 ->
                 "The request line and headers are larger than %d bytes.".formatted(WebServer.HEADER_BYTES);
-            case HttpStatus.INTERNAL_SERVER_ERROR_500 -> "This failed in the node; `node log` tells why.";
+            case HttpStatus.INTERNAL_SERVER_ERROR_500 -> "Internal error. See `node log`.";
             default -> HttpStatus.getMessage(status) + ".";
         };
     }

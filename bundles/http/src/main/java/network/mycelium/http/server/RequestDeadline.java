@@ -77,7 +77,7 @@ final class RequestDeadline implements Connection.Listener, AutoCloseable {
             } else if (now - state.since() > LIMIT.toNanos()) {
                 LOG.log(
                         Level.INFO,
-                        "a connection from {0} is closed: its request did not come within {1} seconds",
+                        "closed a connection from {0}: its request did not arrive within {1} seconds",
                         connection.getEndPoint().getRemoteSocketAddress(),
                         LIMIT.toSeconds());
                 waiting.remove(connection);

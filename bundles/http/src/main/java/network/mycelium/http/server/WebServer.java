@@ -162,7 +162,7 @@ public final class WebServer implements AutoCloseable {
             if (!requests.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "a request goes on though HTTP has ended: its servlet does not heed an interrupt");
+                        "a request is still running after the HTTP server stopped: its servlet ignores interrupts");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -71,7 +71,7 @@ class TokensTest {
         assertThatThrownBy(() -> tokens.make("a", Access.FULL, Optional.empty()))
                 .hasMessageContaining("already");
         assertThatThrownBy(() -> tokens.make("a\nb", Access.FULL, Optional.empty()))
-                .hasMessageContaining("no name");
+                .hasMessageContaining("Invalid token name");
         for (int i = 1; i < Tokens.MAX; i++) {
             tokens.make("t" + i, Access.FULL, Optional.empty());
         }
