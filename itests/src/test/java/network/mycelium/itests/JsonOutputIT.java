@@ -85,6 +85,8 @@ class JsonOutputIT {
         }
         put("component:plan", "load", "greeter");
         put("network:on", "node1", "node", "status");
+        put("network:stats", "node1");
+        put("network:logs", "node1");
         put("network:order", "node status");
         put("network:outcome", order);
         put("network:outcomes", order);

@@ -46,7 +46,8 @@ public final class NodeCommands implements CommandGroup {
                 Command.named("status", "Show the version, uptime, network and memory use of this node")
                         .access(Access.READ_ONLY)
                         .answers("{home, process:integer, core, java, uptime seconds:integer, bundles:integer, "
-                                + "heap used bytes:integer, heap limit bytes:integer, resident bytes:integer, ...}")
+                                + "heap used bytes:integer, heap limit bytes:integer, resident bytes:integer, "
+                                + "cpu seconds:number, ...}")
                         .runs(a -> status()),
                 Command.named("metrics", "Print the metrics in the Prometheus text format")
                         .argument("[TEXT]", "Print only metrics whose name contains this text")
@@ -74,6 +75,7 @@ public final class NodeCommands implements CommandGroup {
         values.put("heap used bytes", runtime.totalMemory() - runtime.freeMemory());
         values.put("heap limit bytes", runtime.maxMemory());
         values.put("resident bytes", ProcessMetrics.residentBytes());
+        values.put("cpu seconds", ProcessMetrics.cpuSeconds());
         return Table.single(values);
     }
 

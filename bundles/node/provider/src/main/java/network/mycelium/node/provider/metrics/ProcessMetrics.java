@@ -34,19 +34,23 @@ public final class ProcessMetrics {
                 () -> ManagementFactory.getThreadMXBean().getThreadCount());
     }
 
-    List<Metric> read() {
-        List<Metric> all = new java.util.ArrayList<>(metrics.read());
-        double seconds = ProcessHandle.current()
+    /// The CPU time that the process has used.
+    public static double cpuSeconds() {
+        return ProcessHandle.current()
                         .info()
                         .totalCpuDuration()
                         .orElse(Duration.ZERO)
                         .toMillis()
                 / 1e3;
+    }
+
+    List<Metric> read() {
+        List<Metric> all = new java.util.ArrayList<>(metrics.read());
         all.add(new Metric(
                 "process_cpu_seconds_total",
                 Type.COUNTER,
                 "Processor time that the process has used.",
-                List.of(new Sample("", java.util.Map.of(), seconds))));
+                List.of(new Sample("", java.util.Map.of(), cpuSeconds()))));
         return all;
     }
 
