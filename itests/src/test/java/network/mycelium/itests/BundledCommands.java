@@ -28,13 +28,23 @@ record BundledCommands(List<Path> jars, URLClassLoader loader, List<Group> group
     /// @param component the component that provides the commands; empty for the core
     record Group(String component, CommandList commands) {}
 
-    static BundledCommands read() throws Exception {
-        List<Path> jars;
+    static List<Path> distributionJars() throws IOException {
         try (Stream<Path> files = Files.walk(Core.dist())) {
-            jars = files.filter(file -> file.toString().endsWith(".jar"))
+            return files.filter(file -> file.toString().endsWith(".jar"))
                     .sorted()
                     .toList();
         }
+    }
+
+    /// The component that a bundle provides; empty if it provides none.
+    static String component(JarFile jar) throws IOException {
+        Matcher component = COMPONENT.matcher(
+                String.valueOf(jar.getManifest().getMainAttributes().getValue("Provide-Capability")));
+        return component.find() ? component.group(1) : "";
+    }
+
+    static BundledCommands read() throws Exception {
+        List<Path> jars = distributionJars();
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
             urls.add(jar.toUri().toURL());
@@ -43,9 +53,7 @@ record BundledCommands(List<Path> jars, URLClassLoader loader, List<Group> group
         List<Group> groups = new ArrayList<>();
         for (Path file : jars) {
             try (var jar = new JarFile(file.toFile())) {
-                Matcher component = COMPONENT.matcher(
-                        String.valueOf(jar.getManifest().getMainAttributes().getValue("Provide-Capability")));
-                String name = component.find() ? component.group(1) : "";
+                String name = component(jar);
                 for (String type : groupClasses(jar)) {
                     var group = (CommandGroup) CommandLister.unconstructed(loader.loadClass(type));
                     groups.add(new Group(name, group.commands()));
