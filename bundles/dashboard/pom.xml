@@ -7,9 +7,11 @@
   </parent>
   <artifactId>dashboard</artifactId>
   <name>Mycelium :: dashboard</name>
-  <description>A page that shows the network while it lives, and steers it. A component like any other, on http.</description>
+  <description>The web UI for monitoring and operating a network. It requires the http component.</description>
   <properties><skipTests>false</skipTests><page.tests.skip>${skipTests}</page.tests.skip></properties>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>

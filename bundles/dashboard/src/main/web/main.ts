@@ -6,7 +6,7 @@ import { theme } from './page/theme.ts';
 
 const root = new URL('../api/v1/', location.href);
 
-/** Shows the network to who has a token that holds. */
+/** Opens the dashboard if the token is valid. */
 async function open(token: string, keep: boolean): Promise<void> {
   const client = new Client(root, token);
   await client.get('node/status');

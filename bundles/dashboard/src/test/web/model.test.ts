@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { DirectiveRow, GuestRow, MachineRow, MemberRow, NodeRow, StatusRow } from '../../main/web/api/answers.ts';
+import type { DirectiveRow, MemberRow, NodeRow, StatusRow } from '../../main/web/api/answers.ts';
 import { directed } from '../../main/web/model/components.ts';
-import { told } from '../../main/web/model/feed.ts';
+import { entry } from '../../main/web/model/feed.ts';
 import { links } from '../../main/web/model/links.ts';
 import { grouped, groupings, members, running } from '../../main/web/model/members.ts';
-import { replication } from '../../main/web/model/replication.ts';
 
 function member(name: string, more: Partial<MemberRow> = {}): MemberRow {
   return {
@@ -24,12 +23,12 @@ function report(name: string, more: Partial<NodeRow> = {}): NodeRow {
 const difference = (node: string, text: string): StatusRow =>
   ({ component: 'greeter', wanted: '1.0.0', node, runs: '', difference: text });
 
-test('a member that is not heard is shown as such, whatever else is told of it', () => {
+test('a member that is unreachable is shown as such, whatever else it reported', () => {
   const [one] = members([member('a')], [report('a', { alive: false, maintenance: '2026-01-01T00:00:00Z' })], []);
   assert.equal(one?.condition, 'bad');
 });
 
-test('a member that no report knows is not heard', () => {
+test('a member that no report knows is unreachable', () => {
   assert.equal(members([member('a')], [], [])[0]?.condition, 'bad');
 });
 
@@ -66,14 +65,14 @@ test('desired stands beside actual', () => {
     difference('ccc', 'not loaded yet'), difference('dddd', 'the node is not heard'),
   ];
   const [one] = directed([directive], rows);
-  assert.deepEqual([one?.right, one?.all, one?.silent, one?.condition], [2, 3, 1, 'warn']);
+  assert.deepEqual([one?.right, one?.all, one?.unreachable, one?.condition], [2, 3, 1, 'warn']);
   assert.deepEqual([...one?.versions ?? []], [['1.0.0', 2]]);
 });
 
 test('a component on fewer nodes than directed is not shown as well', () => {
   const directive = { component: 'greeter', versions: '', on: '3', 'not followed': '' } as DirectiveRow;
   const [one] = directed([directive], [{ ...difference('a', ''), runs: '1.0.0' }]);
-  assert.deepEqual([one?.condition, one?.problem], ['warn', '2 of 3 have no node']);
+  assert.deepEqual([one?.condition, one?.problem], ['warn', '2 of 3 cannot be placed']);
 });
 
 test('links are told by either end, once, and never to who is silent', () => {
@@ -88,22 +87,13 @@ test('links are told by either end, once, and never to who is silent', () => {
 
 test('what is wrong with the node is told with its event', () => {
   const data = { time: '', well: false, problems: [{ check: 'disk', problem: 'the disk is full', do: 'empty it' }] };
-  assert.equal(told({ id: '1', kind: 'health', data }).cause, 'the disk is full');
+  assert.equal(entry({ id: '1', kind: 'health', data }).cause, 'the disk is full');
 });
 
 test('events are told in sentences, and unknown ones as they are', () => {
-  const tell = (kind: string, data: Record<string, unknown>): string => told({ id: '1', kind, data }).text;
-  assert.equal(tell('member', { name: 'attic', alive: false }), 'attic fell silent');
+  const tell = (kind: string, data: Record<string, unknown>): string => entry({ id: '1', kind, data }).text;
+  assert.equal(tell('member', { name: 'attic', alive: false }), 'attic is unreachable');
   assert.equal(tell('component', { component: 'greeter', version: '1.0.0', change: 'LOADED' }),
     'greeter 1.0.0 was loaded');
   assert.equal(tell('weather', { rain: true }), '{"rain":true}');
-});
-
-test('how a machine is replicated is known of each node, and best of this one', () => {
-  const machine = { machine: 'shop', node: 'a', backup: 'bb' } as MachineRow;
-  const status = ['replicated guests: sho-1f0c6a52 copies; shop-1f0c6a52 protected, at most 0.5 s behind'];
-  assert.equal(replication(machine, [], [report('a', { status })]), 'protected, at most 0.5 s behind on bb');
-  const here = { guest: 'shop-1f0c6a52', state: 'protected', 'lag ms': 12.3 } as GuestRow;
-  assert.equal(replication(machine, [here], []), 'protected, 12 ms behind on bb');
-  assert.equal(replication({ ...machine, machine: 'other.shops' }, [here], [report('a', { status })]), '');
 });

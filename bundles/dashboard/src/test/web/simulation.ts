@@ -2,8 +2,9 @@ import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import { readFile } from 'node:fs/promises';
 import { extname, join, normalize } from 'node:path';
+import { bundledViews } from './bundled.ts';
 
-/** Answers as a node does, of a network that there is not: `node simulation.js PAGE MEMBERS [PORT]`. */
+/** Serves the page and the API of a simulated network: `node simulation.js PAGE MEMBERS [PORT]`. */
 const [, , page = '', members = '1000', port = '0'] = process.argv;
 const COUNT = Number(members);
 const SITES = ['amsterdam', 'frankfurt', 'lagos', 'lima', 'nairobi', 'osaka', 'oslo', 'sydney', 'toronto'];
@@ -32,7 +33,8 @@ const version = (component: string, i: number): string =>
   component === 'tuner' ? (i < changed ? '1.3.0' : '1.2.4') : '0.1.0';
 const runs = (component: string, i: number): boolean => component !== 'http' || i < 3;
 
-const answers: Record<string, unknown> = COUNT === 0 ? { 'network/members': [], 'network/audit': [] } : {
+const ALONE = { 'dashboard/views': [], 'network/members': [], 'network/audit': [] };
+const answers: Record<string, unknown> = COUNT === 0 ? ALONE : {
   'network/members': all.map((one) => ({
     name: one.name, peer: one.peer, access: one.i === 0 ? 'full' : 'standard', roles: one.roles,
     labels: [`site=${one.name.split('-')[0]}`], issued: ago(9e6 - one.i * 60), state: 'member', 'former keys': [],
@@ -79,12 +81,12 @@ const answers: Record<string, unknown> = COUNT === 0 ? { 'network/members': [], 
     { service: 'shop', address: '10.96.4.17', ports: ['80'], replicas: '3/3', image: 'nginx:1.29', revision: 4,
       nodes: [0, 1, 2].map(name) },
     { service: 'stock', address: '10.96.9.2', ports: ['5432'], replicas: '1/2', image: 'postgres:18', revision: 2,
-      nodes: [name(1)] },
+      nodes: [name(1)], problem: 'no node has 8 GiB of free memory' },
     { service: 'ledger', address: '10.96.7.7', ports: ['8443'], replicas: '1/1', image: 'ledger.qcow2', revision: 1,
       nodes: [name(2)] },
   ],
   'vm/list': [{ machine: 'ledger', address: '10.96.7.7', memory: 2 ** 31, processors: 2, image: 'ledger.qcow2',
-    node: name(2), backup: name(1) }],
+    node: name(2), backup: name(1), status: 'running' }],
   'ram/status': [],
   'ipfs/stat': { blocks: 4096, bytes: 6.1e9, quota: 1e10, free: 3.9e9, pins: 12, replicated: 3, 'replicas missing': 1 },
   'ipfs/replicas': [
@@ -109,6 +111,8 @@ const answers: Record<string, unknown> = COUNT === 0 ? { 'network/members': [], 
   ],
   'spore/members': [0, 1, 2].filter((i) => i < COUNT).map((i) => ({ node: name(i), peer: peer(i), role: i === 0
     ? 'leads' : 'votes' })),
+  'trust/list': all.slice(0, 4).map((one) => ({ who: one.name, score: 0.9731, lowerBound: 0.81, evidence: 412 })),
+  'dashboard/views': bundledViews(),
   'spore/managers': [{ manager: 'membership', node: name(0), says: '' }],
 };
 Object.assign(answers, {
@@ -118,6 +122,22 @@ Object.assign(answers, {
   },
   'node/health': [{ check: 'database', well: true, problem: '', do: '', detail: 'h2 answers' }],
 });
+
+/** The responses that depend on the arguments or on the time. */
+function computed(path: string, words: string[]): unknown {
+  const seconds = (Date.now() - NOW) / 1000;
+  const cpu = 0.2 * seconds + 0.3 * Math.sin(seconds / 2);
+  const usage = [{ container: 'shop-1f0c6a52', memory: 41e6, 'memory limit': 2 ** 28, 'processor seconds': cpu }];
+  const status = { 'cpu seconds': cpu, 'heap used bytes': 21e6, 'heap limit bytes': 2 ** 30 };
+  switch (path) {
+    case 'network/stats': return words.length > 1 ? usage : computed('node/status', []);
+    case 'node/status': return { ...answers[path] as object, ...status };
+    case 'container/logs': case 'network/logs': case 'node/log': return { text: 'started\nlistening on port 80\n' };
+    case 'container/services': return words.length === 0 ? answers[path] : [0, 1, 2].map((i) =>
+      ({ replica: `shop-${i}`, node: name(i), address: `10.97.${i}.2`, serving: 'yes', revision: 4, problem: '' }));
+    default: return answers[path];
+  }
+}
 
 const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
 
@@ -133,7 +153,7 @@ async function file(path: string, response: ServerResponse): Promise<void> {
 }
 
 createServer((request, response) => {
-  const path = new URL(request.url ?? '', 'http://local').pathname;
+  const { pathname: path, searchParams } = new URL(request.url ?? '', 'http://local');
   if (path.startsWith('/dashboard/')) {
     file(path.slice('/dashboard/'.length), response).catch(() => response.writeHead(404).end());
   } else if (path === '/api/v1/events') {
@@ -143,7 +163,7 @@ createServer((request, response) => {
         JSON.stringify({ time: ago(12), peer: one.peer, name: one.name, alive: false })}\n\n`);
     response.write(died.join('') || 'id: s-0\n\n');
   } else {
-    const answer = answers[path.slice('/api/v1/'.length)];
+    const answer = computed(path.slice('/api/v1/'.length), searchParams.getAll('word'));
     const missing = COUNT === 0 && path.includes('/network/') ? 422 : 404;
     response.writeHead(answer ? 200 : missing, { 'Content-Type': 'application/json' });
     response.end(JSON.stringify(answer ?? { error: 'This node belongs to no network.' }));

@@ -18,8 +18,18 @@ test('events are read in whatever pieces they come', () => {
   }
 });
 
-test('a file for spreadsheets holds texts, and no formulas of others', () => {
-  assert.equal(csv([['a,b', 'say "x"', '=1+1', '-5', '@SUM(A1)']]), '"a,b","say ""x""",\'=1+1,-5,\'@SUM(A1)\r\n');
+test('CSV has a column for each field, with whole values', () => {
+  const rows = [{ name: 'a,b', said: 'say "x"', bytes: 1536, nodes: ['a', 'b'] },
+    { name: null, bytes: -0.125, up: true }];
+  assert.equal(csv(rows), 'name,said,bytes,nodes,up\r\n"a,b","say ""x""",1536,"a, b",\r\n,,-0.125,,true\r\n');
+});
+
+test('CSV contains no formula', () => {
+  const cells = ['=1+1', '+1', '-1+1', '@SUM(A1)', ' =1', '\t=1', '＝1', 'a;=1', ['=1', 'b'], 'site=north']
+    .map((a) => csv([{ a }]).slice('a\r\n'.length, -2));
+  assert.deepEqual(cells,
+    ["'=1+1", "'+1", "'-1+1", "'@SUM(A1)", "' =1", '"\t\'=1"', "'＝1", '"a;\'=1"', '"\'=1, b"', 'site=north']);
+  assert.equal(csv([{ '=A1': 1 }]), "'=A1\r\n1\r\n");
 });
 
 test('a command line is one that a shell takes literally', () => {

@@ -1,7 +1,7 @@
-/** A command that does something, as the API takes it. */
+/** A command as the API accepts it. */
 export interface Call { path: string; words: string[]; options: Record<string, string | boolean> }
 
-/** The same in a shell of the node's machine, for who may not give it here. */
+/** The same command for a shell on the node's host. */
 export function commandLine(call: Call): string {
   const options = Object.entries(call.options)
     .flatMap(([name, value]) => (value === true ? [`--${name}`] : [`--${name}`, quoted(String(value))]));
@@ -12,7 +12,7 @@ function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-/** Only options that say something. */
+/** Only the options that have a value. */
 export function given(options: Record<string, string | undefined>): Record<string, string> {
   return Object.fromEntries(Object.entries(options).filter((option): option is [string, string] => !!option[1]));
 }

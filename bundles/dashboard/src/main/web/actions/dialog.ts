@@ -7,7 +7,7 @@ import { commandLine } from './call.ts';
 
 export interface Field {
   name: string; label: string; value?: string; hint?: string; choices?: string[]; must?: boolean;
-  /** Under which heading it is folded away, for most do not need it. */
+  /** The heading of the collapsed group that contains it. */
   under?: string;
 }
 export type Values = Record<string, string>;
@@ -25,11 +25,11 @@ export interface Action {
 
 export type Ask = (action: Action) => void;
 
-/** Asks for what an action takes, shows its plan, and does it when that is confirmed. */
+/** Asks for the inputs of an action, shows its preview, and runs it after confirmation. */
 export function ask(client: Client, action: Action, done: () => void): void {
   const plan = h('div', { class: 'plan', 'aria-live': 'polite' });
   const line = h('code');
-  const look = h('button', { type: 'submit' }, 'Show the plan');
+  const look = h('button', { type: 'submit' }, 'Preview');
   const go = h('button', { type: 'button', class: 'main', hidden: true, click: () => void act() }, action.verb);
   const leave = h('button', { type: 'button', click: () => dialog.close() }, 'Cancel');
   const inputs = action.fields.map(input);
@@ -56,7 +56,7 @@ export function ask(client: Client, action: Action, done: () => void): void {
   const refused = (problem: unknown): void => {
     const text = problem instanceof Error ? problem.message : String(problem);
     plan.replaceChildren(h('p', { class: 'problem', role: 'alert' }, text), ...(isForbidden(problem) ? [h('p', {},
-      'Give the command below in the node’s own shell, or open this page with a token that was made with --operator.',
+      'Run the command below in the node’s shell, or sign in with a token created with --operator.',
     )] : []));
   };
 
@@ -76,7 +76,7 @@ export function ask(client: Client, action: Action, done: () => void): void {
   async function act(): Promise<void> {
     const call = action.call(values());
     go.disabled = true;
-    plan.replaceChildren(h('p', { class: 'soft' }, 'Being done…'));
+    plan.replaceChildren(h('p', { class: 'soft' }, 'Running…'));
     try {
       const answer = await client.post(call.path, call.words, call.options);
       plan.replaceChildren(h('p', {}, said(answer)));
@@ -116,7 +116,7 @@ function input(field: Field): [HTMLElement, HTMLInputElement | HTMLSelectElement
   return [h('label', {}, h('span', {}, field.label), control, field.hint && h('small', {}, field.hint)), control];
 }
 
-/** The node's own words, or its data if it gave that. */
+/** The message of a response, or else its fields. */
 function said(answer: unknown): string {
   if (typeof answer === 'string') {
     return answer;

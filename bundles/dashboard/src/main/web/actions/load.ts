@@ -8,16 +8,17 @@ interface Plan {
   warnings: string[];
 }
 
-/** Loads a component on this node, so that the page shows what it tells. */
-export function load(component: string): Action {
+/** Loads a component on this node, which adds its views to the page. */
+export function load(): Action {
   return {
-    title: `Load ${component} on this node`, verb: 'Load', fields: [],
-    call: () => ({ path: 'component/load', words: [component], options: {} }),
-    plan: async (_, client) => {
+    title: 'Load a component on this node', verb: 'Load',
+    fields: [{ name: 'component', label: 'Component', must: true, hint: 'such as containers or ipfs' }],
+    call: ({ component = '' }) => ({ path: 'component/load', words: [component], options: {} }),
+    plan: async ({ component = '' }, client) => {
       const plan = JSON.parse(await client.get('component/plan', ['load', component])) as Plan;
       return [facts([
         ['Version', plan.version],
-        ['Fetches', bytes(plan['fetch bytes'])],
+        ['Download', bytes(plan['fetch bytes'])],
         ['Installs', count(plan.install.length, 'bundle')],
         ['Restarts', plan['would restart'].join(', ') || 'nothing'],
       ]), ...plan.warnings.map((text) => h('p', { class: 'problem' }, text))];

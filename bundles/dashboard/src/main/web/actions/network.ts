@@ -8,7 +8,7 @@ import type { Action, Values } from './dialog.ts';
 import type { Candidate } from './plans.ts';
 import { placement, sentence } from './plans.ts';
 
-/** Says what should run; of what is directed already, from how it is now. */
+/** Creates a directive, or changes the given one. */
 export function direct(now?: DirectiveRow): Action {
   const call = (values: Values): Call => ({
     path: 'network/direct',
@@ -25,29 +25,29 @@ export function direct(now?: DirectiveRow): Action {
       { name: 'component', label: 'Component', value: now?.component ?? '', must: true },
       {
         name: 'versions', label: 'Versions', value: now?.versions ?? '',
-        hint: 'one, or a range as [1.2,2); none: any',
+        hint: 'a version, or a range such as [1.2,2); empty for any',
       },
-      { name: 'on', label: 'On', value: now?.on ?? 'all', hint: 'all, none, demand, or how many members' },
+      { name: 'on', label: 'Run on', value: now?.on ?? 'all', hint: 'all, none, demand, or a number of members' },
       {
-        name: 'roles', label: 'Roles', under: 'Which members', value: now?.roles.join(',') ?? '',
-        hint: 'only members with one of these',
+        name: 'roles', label: 'Roles', under: 'Placement', value: now?.roles.join(',') ?? '',
+        hint: 'only members with one of these roles',
       },
       {
-        name: 'labels', label: 'Labels', under: 'Which members', value: now?.labels.join(',') ?? '',
-        hint: 'only members with these, as site=north',
+        name: 'labels', label: 'Labels', under: 'Placement', value: now?.labels.join(',') ?? '',
+        hint: 'only members with these labels, such as site=north',
       },
-      { name: 'from', label: 'From', under: 'Roll out wave by wave', hint: 'the versions that run now' },
+      { name: 'from', label: 'From version', under: 'Rolling update', hint: 'the versions that run now' },
       {
-        name: 'canaries', label: 'First', under: 'Roll out wave by wave', value: '1',
+        name: 'canaries', label: 'Canaries', under: 'Rolling update', value: '1',
         hint: 'members in the first wave',
       },
       {
-        name: 'wave', label: 'Then', under: 'Roll out wave by wave', value: '25',
-        hint: 'percent of the members in each wave after it',
+        name: 'wave', label: 'Wave size', under: 'Rolling update', value: '25',
+        hint: 'percent of the members in each later wave',
       },
       {
-        name: 'window', label: 'Watch for', under: 'Roll out wave by wave', value: '300',
-        hint: 'seconds that a wave must run well',
+        name: 'window', label: 'Healthy time', under: 'Rolling update', value: '300',
+        hint: 'seconds that a wave must stay healthy',
       },
     ],
     call,
@@ -58,7 +58,7 @@ export function direct(now?: DirectiveRow): Action {
   };
 }
 
-/** Whether the form above can say all that a directive says: what it cannot would be lost. */
+/** Whether the form above covers the whole directive. Anything else would be lost. */
 export function isPlain(now: DirectiveRow): boolean {
   return now.settings.length < 2 && !now.once && !now.resources && !now.priority && !now.component.includes('/');
 }
@@ -69,23 +69,23 @@ function about(command: string, component: string): () => Call {
 
 export function undirect(row: Directed): Action {
   return {
-    title: `Withdraw ${row.component}`, verb: 'Withdraw', fields: [], call: about('undirect', row.component),
-    plan: () => sentence(`Nothing is directed about ${row.component} any more. The ${
-      count(row.all, 'member')} that it concerns unload it, unless somebody else needs it there.`),
+    title: `Remove ${row.component}`, verb: 'Remove', fields: [], call: about('undirect', row.component),
+    plan: () => sentence(`The directive for ${row.component} is removed. ${
+      count(row.all, 'member')} will unload it, unless it is still in use there.`),
   };
 }
 
 export function pause(row: Directed): Action {
   return {
-    title: `Pause the roll-out of ${row.component}`, verb: 'Pause', fields: [], call: about('pause', row.component),
-    plan: () => sentence('No further member changes its version. Those that did stay as they are.'),
+    title: `Pause the rollout of ${row.component}`, verb: 'Pause', fields: [], call: about('pause', row.component),
+    plan: () => sentence('No further member is updated. Updated members keep the new version.'),
   };
 }
 
 export function resume(row: Directed): Action {
   return {
-    title: `Resume the roll-out of ${row.component}`, verb: 'Resume', fields: [], call: about('resume', row.component),
-    plan: () => sentence('The next wave changes its version as soon as the one before has run well.'),
+    title: `Resume the rollout of ${row.component}`, verb: 'Resume', fields: [], call: about('resume', row.component),
+    plan: () => sentence('The next wave starts when the previous one is healthy.'),
   };
 }
 
@@ -93,8 +93,8 @@ export function rollBack(row: Directed, waves: WaveRow[]): Action {
   const changed = waves.filter((wave) => wave.state === 'runs').length;
   return {
     title: `Roll ${row.component} back`, verb: 'Roll back', fields: [], call: about('rollback', row.component),
-    plan: () => sentence(`${count(changed, 'member')} that changed to ${waves[0]?.to ?? row.wanted} go back to ${
-      waves[0]?.from || 'what ran before'}, all at once.`),
+    plan: () => sentence(`${count(changed, 'member')} on ${waves[0]?.to ?? row.wanted} will return to ${
+      waves[0]?.from || 'the previous version'}, all at once.`),
   };
 }
 
@@ -103,7 +103,7 @@ export function promote(member: Member, roles: string[]): Action {
     title: `Promote ${member.name}`, verb: 'Promote',
     fields: [{ name: 'role', label: 'Role', must: true, hint: roles.length > 0 ? `defined: ${roles.join(', ')}` : '' }],
     call: (values) => ({ path: 'network/promote', words: [member.name, values.role ?? ''], options: {} }),
-    plan: (values) => sentence(`${member.name} gets the role ${values.role}, and loads what that role takes.`),
+    plan: (values) => sentence(`${member.name} gets the role ${values.role}, and loads its components.`),
   };
 }
 
@@ -112,6 +112,7 @@ export function demote(member: Member): Action {
     title: `Demote ${member.name}`, verb: 'Demote',
     fields: [{ name: 'role', label: 'Role', choices: member.roles }],
     call: (values) => ({ path: 'network/demote', words: [member.name, values.role ?? ''], options: {} }),
-    plan: (values) => sentence(`${member.name} loses the role ${values.role}, and unloads what only that role takes.`),
+    plan: (values) => sentence(
+      `${member.name} loses the role ${values.role}, and unloads the components that only this role requires.`),
   };
 }

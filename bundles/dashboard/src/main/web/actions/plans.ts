@@ -13,7 +13,7 @@ export function placement(candidates: Candidate[]): Node[] {
   const chosen = candidates.filter((one) => one.chosen);
   return [
     h('p', {}, chosen.length === 0
-      ? mark('warn', 'It would run nowhere now.')
+      ? mark('warn', 'No member can run it now.')
       : `It would run on ${chosen.length} of ${count(candidates.length, 'member')}: ${
         some(chosen.map((one) => one.node), 8)}.`),
     h('ul', { class: 'plain' }, ...candidates.slice(0, 50).map((one) => h('li', {},

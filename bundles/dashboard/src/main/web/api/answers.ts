@@ -1,4 +1,4 @@
-/** What the node's commands answer, as far as the page shows it. Texts in it may come from any member. */
+/** The responses of the core's commands, as far as the page uses them. Their texts may come from any member. */
 export interface Answers {
   'node/status': Record<string, unknown>;
   'node/health': HealthRow[];
@@ -11,19 +11,10 @@ export interface Answers {
   'network/proposals': ProposalRow[];
   'network/audit': AuditRow[];
   'p2p/peers': PeerRow[];
-  'container/services': ServiceRow[];
-  'vm/list': MachineRow[];
-  'ram/status': GuestRow[];
-  'ipfs/stat': Record<string, unknown>;
-  'ipfs/replicas': ReplicaRow[];
-  'bft/status': Record<string, unknown>;
-  'bft/validators': ValidatorRow[];
-  'spore/status': SporeRow[];
-  'spore/members': SporeMemberRow[];
-  'spore/managers': ManagerRow[];
+  'dashboard/views': ViewRow[];
 }
 
-/** A command that only looks, by its path below the root of the API. */
+/** A read-only command, by its path below the root of the API. */
 export type Path = keyof Answers;
 
 export interface HealthRow { check: string; well: boolean; problem: string; do: string; detail: string }
@@ -50,20 +41,4 @@ export interface AuditRow {
   number: number; time: string; who: string; action: string; details: string; outcome: string;
 }
 export interface PeerRow { peer: string; address: string; direction: string; security: string; since: string }
-export interface ServiceRow {
-  service: string; address: string; ports: string[]; replicas: string; image: string; revision: number;
-  nodes: string[];
-}
-export interface MachineRow {
-  machine: string; address: string; memory: number; processors: number; image: string; node: string | null;
-  backup: string | null;
-}
-export interface GuestRow { guest: string; state: string; backup: string; epochs: number; 'lag ms': number }
-export interface ReplicaRow { cid: string; name: string; kept: number; wanted: number; nodes: string[] }
-export interface ValidatorRow {
-  node: string; peer: string; heard: boolean; score: number; agreed: number; against: number; absent: number;
-  state: string;
-}
-export interface SporeRow { spore: string; authority: number; state: string; 'age seconds': number | null }
-export interface SporeMemberRow { node: string; peer: string; role: string }
-export interface ManagerRow { manager: string; node: string; says: string }
+export interface ViewRow { bundle: string; definition: string; problem: string }

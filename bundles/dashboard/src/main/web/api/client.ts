@@ -1,15 +1,17 @@
-/** The node answered, and not with what was asked for. */
+/** An error response of the node. */
 export class Refusal extends Error {
   constructor(readonly status: number, message: string) {
     super(message);
   }
 }
 
-/** The node runs four commands for one token at once; one place is left for what its user does. */
+/** The node runs four commands for one token at once; one is left for the user's actions. */
 const AT_ONCE = 3;
 const TRIES = 4;
 
-/** Gives commands to the node, each as `SCOPE/COMMAND`, by its HTTP API. */
+type Options = Record<string, string | boolean>;
+
+/** Runs commands, each named `SCOPE/COMMAND`, through the node's HTTP API. */
 export class Client {
   private free = AT_ONCE;
   private readonly waiting: (() => void)[] = [];
@@ -17,9 +19,10 @@ export class Client {
   /** @param root address of the API, with a slash at its end */
   constructor(readonly root: URL, private readonly token: string) {}
 
-  /** What a command that only looks answers, as the text of JSON. */
-  async get(path: string, words: string[] = []): Promise<string> {
-    const query = words.map((word) => `word=${encodeURIComponent(word)}`).join('&');
+  /** Runs a read-only command, and returns its JSON text. */
+  async get(path: string, words: string[] = [], options: Options = {}): Promise<string> {
+    const query = new URLSearchParams([...words.map((word) => ['word', word]),
+      ...Object.entries(options).map(([name, value]) => [name, String(value)])]).toString();
     await this.slot();
     try {
       return await this.send(query ? `${path}?${query}` : path, {});
@@ -28,15 +31,27 @@ export class Client {
     }
   }
 
-  /** Gives a command that does something. It may take long, so it takes no place from the others. */
-  async post(path: string, words: string[], options: Record<string, string | boolean> = {}): Promise<unknown> {
+  /** Runs any other command. It may take long, so it does not occupy a slot. */
+  async post(path: string, words: string[], options: Options = {}): Promise<unknown> {
     const body = JSON.stringify({ words, options });
     return JSON.parse(await this.send(path, {
       method: 'POST', body, headers: { 'Content-Type': 'application/json' },
     }));
   }
 
-  /** Opens what does not end. */
+  /** Runs a command whose method is not known. */
+  async run(path: string, words: string[], options: Options): Promise<unknown> {
+    try {
+      return JSON.parse(await this.get(path, words, options));
+    } catch (error) {
+      if (error instanceof Refusal && error.status === 405) {
+        return this.post(path, words, options);
+      }
+      throw error;
+    }
+  }
+
+  /** Opens a stream. */
   open(path: string, headers: Record<string, string>, signal: AbortSignal): Promise<Response> {
     return fetch(new URL(path, this.root), { headers: { ...this.authorization(), ...headers }, signal });
   }
@@ -47,7 +62,7 @@ export class Client {
         ...request, headers: { ...this.authorization(), ...request.headers },
       });
       const text = await response.text();
-      // What is found to be wrong is data, too, such as that of `node health`.
+      // A failed check, as of `node health`, still returns rows.
       if (response.ok || (response.status === 422 && text.startsWith('['))) {
         return text;
       }
@@ -87,7 +102,7 @@ function reason(text: string, status: number): string {
       return String(answer.error);
     }
   } catch {
-    // Something before the node answered, in words of its own.
+    // A proxy may respond with something other than JSON.
   }
-  return `The node answered ${status}.`;
+  return `The node returned HTTP status ${status}.`;
 }

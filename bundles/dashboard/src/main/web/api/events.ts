@@ -1,14 +1,14 @@
 import type { Client } from './client.ts';
 import { Refusal } from './client.ts';
 
-/** Something that changed, as the node tells it. */
+/** A change that the node reports. */
 export interface NodeEvent { id: string; kind: string; data: Record<string, unknown> }
 
 /** Reads server-sent events, in whatever pieces they come (HTML, 9.2.6, as far as the node uses it). */
 export class EventReader {
   private rest = '';
   private lines = new Map<string, string>();
-  /** Where to go on after a connection ends. */
+  /** The ID from which to resume after a disconnect. */
   last = '';
 
   read(piece: string): NodeEvent[] {
@@ -32,46 +32,46 @@ export class EventReader {
   }
 }
 
-/** Longer than the node is silent while a connection lives. */
-const SILENCE = 25_000;
+/** Longer than the interval of the node's keepalives. */
+const TIMEOUT = 25_000;
 const PAUSE = 2_000;
 
-/** Follows the node's events for good, first those that it still has. Tells whether it is heard. */
+/** Follows the node's events, starting with those that it retains, and reconnects. */
 export async function follow(
-  client: Client, tell: (events: NodeEvent[]) => void, heard: (live: boolean, why: string) => void,
+  client: Client, receive: (events: NodeEvent[]) => void, connected: (live: boolean, why: string) => void,
 ): Promise<never> {
   const reader = new EventReader();
   // No id of this node, so it sends all that it has.
   reader.last = '0-0';
   for (;;) {
     try {
-      await stream(client, reader, tell, () => heard(true, ''));
-      heard(false, 'The node ended the connection.');
+      await stream(client, reader, receive, () => connected(true, ''));
+      connected(false, 'The node closed the connection.');
     } catch (problem) {
-      heard(false, problem instanceof Refusal ? problem.message : 'The node does not answer.');
+      connected(false, problem instanceof Refusal ? problem.message : 'The node does not respond.');
     }
     await new Promise((done) => setTimeout(done, PAUSE));
   }
 }
 
 async function stream(
-  client: Client, reader: EventReader, tell: (events: NodeEvent[]) => void, live: () => void,
+  client: Client, reader: EventReader, receive: (events: NodeEvent[]) => void, live: () => void,
 ): Promise<void> {
-  const silence = new AbortController();
-  let timer = setTimeout(() => silence.abort(), SILENCE);
+  const timeout = new AbortController();
+  let timer = setTimeout(() => timeout.abort(), TIMEOUT);
   try {
-    const response = await client.open('events', { 'Last-Event-ID': reader.last }, silence.signal);
+    const response = await client.open('events', { 'Last-Event-ID': reader.last }, timeout.signal);
     if (!response.ok || !response.body) {
-      throw new Refusal(response.status, `Events are refused (${response.status}).`);
+      throw new Refusal(response.status, `The node refused the event stream (${response.status}).`);
     }
     const pieces = response.body.pipeThrough(new TextDecoderStream()).getReader();
     for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) {
       clearTimeout(timer);
-      timer = setTimeout(() => silence.abort(), SILENCE);
+      timer = setTimeout(() => timeout.abort(), TIMEOUT);
       live();
       const events = reader.read(piece.value);
       if (events.length > 0) {
-        tell(events);
+        receive(events);
       }
     }
   } finally {

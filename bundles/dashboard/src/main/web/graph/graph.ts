@@ -30,7 +30,7 @@ export class Graph {
   private pointed = '';
   readonly element = svg('svg', {
     class: 'graph', tabindex: 0, role: 'application',
-    'aria-label': 'Members of the network. Arrow keys go from one to the next.',
+    'aria-label': 'Members of the network. Use the arrow keys to select one.',
     keydown: (event) => this.key(event as KeyboardEvent),
     click: (event) => this.choose(peerAt(event)),
     pointerover: (event) => this.point(peerAt(event)),

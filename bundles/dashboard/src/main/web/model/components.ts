@@ -1,20 +1,20 @@
 import type { DirectiveRow, StatusRow } from '../api/answers.ts';
 import { groupBy } from './groups.ts';
 import type { Condition } from './members.ts';
-import { SILENT } from './members.ts';
+import { isPending, isUnreachable } from './members.ts';
 
-/** What the network wants of a component, beside what its members run. */
+/** The desired and the actual state of a component. */
 export interface Directed {
   component: string;
   wanted: string;
   /** On how many: `all`, `demand`, `none` or a number. */
   on: string;
-  /** Members that are heard and run what they should. */
+  /** Members that are reachable and run what they should. */
   right: number;
-  /** Members that are heard and should run it, or do. */
+  /** Members that are reachable and should run it, or do. */
   all: number;
-  /** Members that should run it, and are not heard. */
-  silent: number;
+  /** Members that should run it, and are unreachable. */
+  unreachable: number;
   /** How many members run each version. */
   versions: Map<string, number>;
   differences: StatusRow[];
@@ -27,7 +27,7 @@ export function directed(directives: DirectiveRow[], status: StatusRow[]): Direc
   const rows = groupBy(status, (row) => row.component);
   return directives.map((directive) => {
     const concerned = rows.get(directive.component) ?? [];
-    const own = concerned.filter((row) => row.difference !== SILENT);
+    const own = concerned.filter((row) => !isUnreachable(row.difference));
     const differences = own.filter((row) => row.difference !== '');
     const versions = new Map<string, number>();
     own.filter((row) => row.runs).forEach((row) => versions.set(row.runs, (versions.get(row.runs) ?? 0) + 1));
@@ -39,10 +39,10 @@ export function directed(directives: DirectiveRow[], status: StatusRow[]): Direc
       on: directive.on,
       right: own.length - differences.length,
       all: own.length,
-      silent: concerned.length - own.length,
+      unreachable: concerned.length - own.length,
       versions,
       differences,
-      problem: directive['not followed'] || (unplaced > 0 ? `${unplaced} of ${directive.on} have no node` : ''),
+      problem: directive['not followed'] || (unplaced > 0 ? `${unplaced} of ${directive.on} cannot be placed` : ''),
       condition: unplaced > 0 ? 'warn' : condition(differences, directive['not followed']),
       directive,
     };
@@ -50,7 +50,7 @@ export function directed(directives: DirectiveRow[], status: StatusRow[]): Direc
 }
 
 function condition(differences: StatusRow[], problem: string): Condition {
-  if (differences.some((row) => row.difference !== 'on its way')) {
+  if (differences.some((row) => !isPending(row.difference))) {
     return 'warn';
   }
   return differences.length > 0 || problem ? 'busy' : 'well';

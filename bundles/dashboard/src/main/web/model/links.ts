@@ -5,8 +5,8 @@ import type { Member } from './members.ts';
 export const LINE = 'connections: ';
 
 /**
- * Who is connected to whom: what this node sees, and what each other member tells of itself, by the ends of peer ids.
- * Who is silent has no links.
+ * The connections between members: this node's peers, and the peer ID suffixes that the other members report.
+ * An unreachable member has no links.
  */
 export function links(members: Member[], peers: PeerRow[], self: string): Link[] {
   const living = members.filter((member) => member.condition !== 'bad');
@@ -26,5 +26,5 @@ export function links(members: Member[], peers: PeerRow[], self: string): Link[]
   return [...found.values()];
 }
 
-/** So many characters tell members apart. */
+/** The length of the reported suffixes. */
 const END = 6;

@@ -1,12 +1,12 @@
 import type { MemberRow, NodeRow, StatusRow } from '../api/answers.ts';
 import { groupBy } from './groups.ts';
 
-/** What a member runs, as it tells. */
+/** A component that a member reports. */
 export interface Running { component: string; version: string; state: string }
 
 export type Condition = 'well' | 'busy' | 'warn' | 'bad' | 'idle';
 
-/** One member: what the network knows of it, and what it says itself. */
+/** One member: its certificate and its own report. */
 export interface Member {
   peer: string;
   name: string;
@@ -17,19 +17,22 @@ export interface Member {
   running: Running[];
   status: string[];
   condition: Condition;
-  /** In words, what is wrong or goes on; empty if all is well. */
+  /** The problem or the change in progress; empty if the member is healthy. */
   why: string;
 }
 
-const BUSY = 'on its way';
-/** A difference that is told once for the member, and not again for all that it runs. */
-export const SILENT = 'the node is not heard';
+/** Whether a difference of `network status` is a change in progress. */
+export const isPending = (difference: string): boolean => difference === 'on its way' || difference === 'pending';
+/** This difference is shown once for the member, and not for each of its components. */
+export const isUnreachable = (difference: string): boolean => /^the node is (not heard|unreachable)$/.test(difference);
+/** A difference as the page shows it. */
+export const reason = (difference: string): string => (isPending(difference) ? 'pending' : difference);
 
 /** All members, the oldest first: so each keeps its place while others come. */
 export function members(known: MemberRow[], nodes: NodeRow[], status: StatusRow[]): Member[] {
   const reports = new Map(nodes.map((node) => [node.peer, node]));
   const differences = groupBy(
-    status.filter((row) => row.difference && row.difference !== SILENT), (row) => row.node);
+    status.filter((row) => row.difference && !isUnreachable(row.difference)), (row) => row.node);
   return known
     .filter((member) => member.state !== 'revoked' && member.state !== 'excluded')
     .map((member) => joined(member, reports.get(member.peer), differences.get(member.name) ?? []))
@@ -54,22 +57,27 @@ function joined(known: MemberRow, report: NodeRow | undefined, differences: Stat
 
 function judged(report: NodeRow | undefined, differences: StatusRow[]): [Condition, string] {
   if (!report?.alive) {
-    return ['bad', 'not heard'];
+    return ['bad', 'unreachable'];
   }
   if (report.maintenance) {
     return ['idle', 'in maintenance'];
   }
-  const wrong = differences.find((row) => row.difference !== BUSY) ?? differences[0];
+  const wrong = differences.find((row) => !isPending(row.difference)) ?? differences[0];
   if (wrong) {
-    return [wrong.difference === BUSY ? 'busy' : 'warn', `${wrong.component}: ${wrong.difference}`];
+    return [isPending(wrong.difference) ? 'busy' : 'warn', `${wrong.component}: ${reason(wrong.difference)}`];
   }
-  const misunderstood = report['not understood'][0];
-  return misunderstood ? ['warn', misunderstood] : ['well', ''];
+  const error = report['not understood'][0];
+  return error ? ['warn', error] : ['well', ''];
 }
 
 function pair(text: string, sign: string): [string, string] {
   const at = text.indexOf(sign);
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + sign.length)];
+}
+
+/** The colour of a component's state. */
+export function look(state: string): Condition {
+  return state === 'ACTIVE' ? 'well' : state === 'STARTING' ? 'busy' : 'warn';
 }
 
 /** `greeter 0.1.0`, or with a state behind it. */

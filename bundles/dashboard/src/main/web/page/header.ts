@@ -7,20 +7,20 @@ import { button } from '../view/panel.ts';
 import { forget } from './token.ts';
 import { theme } from './theme.ts';
 
-/** Which network this is and how it stands, in one line that is always there. */
+/** The name and the state of the network, and the links to the sections of the overview. */
 export class Header {
   private readonly name = h('h1', {}, 'Mycelium');
   private readonly figures = h('div', { class: 'figures' });
   private readonly live = h('span', { class: 'live', role: 'status' });
-  private readonly links: HTMLAnchorElement[];
+  private readonly links = h('nav', { 'aria-label': 'Sections' });
+  private linked = '';
   readonly search = h('input', {
     type: 'search', placeholder: 'Filter  /', 'aria-label': 'Filter all tables',
-    input: () => this.find(this.search.value),
+    input: () => this.find(),
   });
   readonly element: HTMLElement;
 
-  constructor(private readonly sections: Section[], private readonly find: (text: string) => void) {
-    this.links = sections.map((section) => h('a', { href: `#${section.id}` }, section.title));
+  constructor(private readonly find: () => void) {
     this.element = h('header', { class: 'page' },
       h('div', { class: 'line' }, this.name, this.figures, this.live, this.search,
         button('Theme', 'Dark or light (t)', theme.turn, 'quiet'),
@@ -28,27 +28,32 @@ export class Header {
           forget();
           location.reload();
         }, 'quiet')),
-      h('nav', { 'aria-label': 'Sections' }, ...this.links));
+      this.links);
   }
 
-  heard(live: boolean, why: string): void {
-    this.live.replaceChildren(mark(live ? 'well' : 'bad', live ? 'live' : 'no connection'));
+  connected(live: boolean, why: string): void {
+    this.live.replaceChildren(mark(live ? 'well' : 'bad', live ? 'live' : 'offline'));
     this.live.title = why;
   }
 
-  draw(state: State, members: Member[]): void {
+  draw(state: State, members: Member[], sections: Section[]): void {
     const name = String(state.get('node/status')?.network ?? '') || 'Mycelium';
     this.name.textContent = name;
     const alive = members.filter((member) => member.condition !== 'bad').length;
     const all = directed(state.rows('network/directives'), state.rows('network/status'));
     const right = all.filter((one) => one.condition === 'well').length;
     const figures: [string, number, number, Condition][] = [
-      ['members heard', alive, members.length, 'bad'], ['components as wanted', right, all.length, 'warn'],
+      ['members reachable', alive, members.length, 'bad'], ['components ready', right, all.length, 'warn'],
     ];
     this.figures.replaceChildren(...figures.filter(([, , whole]) => whole > 0).map(([text, part, whole, worse]) =>
       h('span', { class: part < whole ? worse : '' }, h('b', {}, `${part}/${whole}`), ` ${text}`)));
     const trouble = members.length - alive;
     document.title = trouble > 0 ? `(${trouble}) ${name}` : name;
-    this.links.forEach((link, i) => (link.hidden = this.sections[i]?.element.hidden ?? true));
+    const shown = sections.filter((section) => !section.element.hidden);
+    const linked = JSON.stringify(shown.map((section) => [section.id, section.title]));
+    if (linked !== this.linked) {
+      this.linked = linked;
+      this.links.replaceChildren(...shown.map((section) => h('a', { href: `#${section.id}` }, section.title)));
+    }
   }
 }

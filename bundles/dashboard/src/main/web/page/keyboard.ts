@@ -3,10 +3,10 @@ import type { Header } from './header.ts';
 import { theme } from './theme.ts';
 
 /** `/` filters, `t` turns the theme, `n` and `p` go to the next section and the one before, digits to one of them. */
-export function keyboard(header: Header, sections: Section[]): void {
+export function keyboard(header: Header, sections: () => Section[]): void {
   let at = 0;
   const go = (to: number): void => {
-    const shown = sections.filter((section) => !section.element.hidden);
+    const shown = sections().filter((section) => !section.element.hidden);
     at = Math.min(Math.max(to, 0), shown.length - 1);
     shown[at]?.element.scrollIntoView();
     shown[at]?.element.querySelector('h2')?.focus({ preventScroll: true });

@@ -1,6 +1,6 @@
 import { h } from '../view/dom.ts';
 
-/** Asks for a token until one holds. */
+/** Asks for a token until one is valid. */
 export function login(open: (token: string, keep: boolean) => Promise<void>, problem = ''): void {
   const token = h('input', {
     id: 'token', type: 'password', required: true, autocomplete: 'current-password', placeholder: 'mycelium-http-…',
@@ -18,8 +18,8 @@ export function login(open: (token: string, keep: boolean) => Promise<void>, pro
       });
     },
   }, h('h1', {}, 'Mycelium'), h('label', { for: 'token' }, 'Token'), token, wrong,
-  h('label', { class: 'keep' }, keep, 'Keep it in this browser'), h('button', { class: 'main' }, 'Open'),
-  h('p', { class: 'soft' }, 'The node makes one in its own shell:'), h('pre', {}, 'mycelium http token new NAME'));
+  h('label', { class: 'keep' }, keep, 'Remember in this browser'), h('button', { class: 'main' }, 'Sign in'),
+  h('p', { class: 'soft' }, 'Create a token in the node’s shell:'), h('pre', {}, 'mycelium http token new NAME'));
   document.body.replaceChildren(h('main', {}, form));
   token.focus();
 }

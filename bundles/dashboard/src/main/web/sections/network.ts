@@ -1,17 +1,19 @@
 import type { Ask } from '../actions/dialog.ts';
-import { demote, promote } from '../actions/network.ts';
 import type { State } from '../api/state.ts';
 import type { Link } from '../graph/graph.ts';
 import { Graph } from '../graph/graph.ts';
 import { LINE, links } from '../model/links.ts';
 import type { Member } from '../model/members.ts';
-import { groupings } from '../model/members.ts';
+import { groupings, look } from '../model/members.ts';
+import type { Notice } from '../model/notices.ts';
 import { notices } from '../model/notices.ts';
+import { pageLink } from '../page/route.ts';
 import { h, mark } from '../view/dom.ts';
 import { download, picture } from '../view/download.ts';
 import type { Section } from '../view/panel.ts';
 import { button, facts, panel } from '../view/panel.ts';
 import { brief, time } from '../view/words.ts';
+import { roleButtons } from './member.ts';
 import { condition } from './members.ts';
 
 const FIRST_NOTICES = 12;
@@ -19,7 +21,7 @@ const FIRST_NOTICES = 12;
 /** The graph, and beside it what needs attention, or the member that was chosen. */
 export interface Network extends Section { choose(peer: string): void }
 
-export function network(state: State, members: () => Member[], ask: Ask): Network {
+export function network(state: State, members: () => Member[], added: () => Notice[], ask: Ask): Network {
   let chosen = '';
   let most = FIRST_NOTICES;
   let connected: Link[] = [];
@@ -28,11 +30,11 @@ export function network(state: State, members: () => Member[], ask: Ask): Networ
     chosen = peer;
     beside();
   });
-  const legend = h('p', { class: 'legend soft' }, mark('well', 'as it should be'), mark('busy', 'on its way'),
-    mark('warn', 'differs'), mark('bad', 'not heard'), mark('idle', 'in maintenance'));
+  const legend = h('p', { class: 'legend soft' }, mark('well', 'healthy'), mark('busy', 'pending'),
+    mark('warn', 'degraded'), mark('bad', 'unreachable'), mark('idle', 'in maintenance'));
   const side = h('div', { class: 'side', 'aria-live': 'polite' });
   const empty = h('div', { class: 'empty' });
-  const save = button('SVG', 'Save the graph as a picture',
+  const save = button('SVG', 'Download the graph as SVG',
     () => download('network.svg', 'image/svg+xml', picture(graph.element)), 'quiet');
   const element = panel('network', 'Network', [label, save],
     h('div', { class: 'network' }, h('div', { class: 'canvas' }, graph.element, legend, empty), side));
@@ -43,13 +45,13 @@ export function network(state: State, members: () => Member[], ask: Ask): Networ
   }
 
   function news(): Node[] {
-    const all = notices(state, members());
+    const all = notices(state, members(), added());
     return [
-      h('h3', {}, all.length > 0 ? 'Needs attention' : 'All is as it should be'),
+      h('h3', {}, all.length > 0 ? 'Needs attention' : 'No problems'),
       all.length > 0 && h('ul', { class: 'notices' }, ...all.slice(0, most).map((one) => h('li', {},
         h('a', { href: `#${one.section}` }, mark(one.condition, one.text)),
         one.detail && h('p', { class: 'soft' }, one.detail)))),
-    all.length > most && button(`Show all ${all.length.toLocaleString()}`, 'Show everything that needs attention',
+      all.length > most && button(`Show all ${all.length.toLocaleString()}`, 'Show everything that needs attention',
         () => {
           most = Infinity;
           beside();
@@ -61,7 +63,7 @@ export function network(state: State, members: () => Member[], ask: Ask): Networ
     const all = members();
     const labels = groupings(all);
     if ([...label.options].slice(1).map((option) => option.value).join() !== labels.join()) {
-      label.replaceChildren(h('option', { value: '' }, 'One group'),
+      label.replaceChildren(h('option', { value: '' }, 'No grouping'),
         ...labels.map((name) => h('option', { value: name }, `By ${name}`)));
     }
     label.hidden = labels.length === 0;
@@ -74,9 +76,9 @@ export function network(state: State, members: () => Member[], ask: Ask): Networ
     beside();
   }
   return {
-    id: 'network', title: 'Network', element, draw, choose: (peer) => graph.choose(peer),
+    id: 'network', title: 'Network', order: 10, element, draw, choose: (peer) => graph.choose(peer),
     needs: ['network/members', 'network/nodes', 'network/status', 'network/directives', 'network/proposals',
-      'p2p/peers', 'node/status', 'node/health', 'container/services', 'ipfs/stat', 'bft/status'],
+      'p2p/peers', 'node/status', 'node/health', 'dashboard/views'],
   };
 }
 
@@ -88,33 +90,31 @@ function begin(state: State): Node[] {
   }
   return [
     h('h3', {}, 'This node belongs to no network'),
-    h('p', {}, 'Make one, or join one by a ticket, in the node’s own shell:'),
+    h('p', {}, 'Create a network, or join one with a ticket, in the node’s shell:'),
     h('pre', {}, 'mycelium init --network-name NAME\nmycelium join TICKET'),
   ];
 }
 
 function details(state: State, member: Member, connected: Link[], ask: Ask, close: () => void): Node[] {
   const degree = connected.filter((link) => link.includes(member.peer)).length;
-  const told = member.status.filter((line) => !line.startsWith(LINE));
-  const roles = state.rows('network/roles').map((row) => row.role);
+  const lines = member.status.filter((line) => !line.startsWith(LINE));
   return [
     h('header', {}, h('h3', {}, member.name), button('Close', 'Back to what needs attention', close, 'quiet')),
     mark(member.condition, condition(state, member)),
+    h('p', {}, pageLink('node', member.peer, 'CPU, memory and log')),
     facts([
       ['Roles', member.roles.join(', ')],
       ['Access', member.access],
       ['Labels', [...member.labels].map((one) => one.join('=')).join(', ')],
-      ['Member since', time(member.issued)],
-      ['Links drawn', degree],
-      ['Peer', h('code', { title: member.peer }, brief(member.peer))],
+      ['Joined', time(member.issued)],
+      ['Known links', degree],
+      ['Peer ID', h('code', { title: member.peer }, brief(member.peer))],
     ]),
-    h('h4', {}, 'Runs'),
+    h('h4', {}, 'Components'),
     h('ul', { class: 'plain' }, ...member.running.map((one) => h('li', {}, `${one.component} ${one.version} `,
-      one.state !== 'ACTIVE' && mark('warn', one.state.toLowerCase())))),
-    ...(told.length > 0
-      ? [h('h4', {}, 'Tells'), h('ul', { class: 'plain' }, ...told.map((line) => h('li', {}, line)))] : []),
-    h('div', { class: 'actions' },
-      button('Promote…', 'Give this member a role', () => ask(promote(member, roles))),
-      button('Demote…', 'Take a role from this member', () => ask(demote(member)))),
+      one.state !== 'ACTIVE' && mark(look(one.state), one.state.toLowerCase())))),
+    ...(lines.length > 0
+      ? [h('h4', {}, 'Status'), h('ul', { class: 'plain' }, ...lines.map((line) => h('li', {}, line)))] : []),
+    h('div', { class: 'actions' }, ...roleButtons(state, member, ask)),
   ];
 }

@@ -6,19 +6,20 @@ import { h, mark } from '../view/dom.ts';
 import type { Section } from '../view/panel.ts';
 import { panel } from '../view/panel.ts';
 
-/** What the node says of a member, as it looks and as it is said of several. */
+/** The colour and the label of each state of `network waves`. */
 const STATES: Record<string, [Condition, string]> = {
-  runs: ['well', 'run it'], changes: ['busy', 'change'], waits: ['idle', 'wait'], silent: ['warn', 'not heard'],
-  rejected: ['bad', 'went back'], halted: ['bad', 'stopped it'],
+  runs: ['well', 'updated'], changes: ['busy', 'updating'], waits: ['idle', 'waiting'], silent: ['warn', 'unreachable'],
+  rejected: ['bad', 'rolled back'], halted: ['bad', 'halted'],
 };
 const look = (state: string): Condition => STATES[state]?.[0] ?? 'idle';
+const label = (state: string): string => STATES[state]?.[1] ?? state;
 
 /** Versions that change wave by wave: each member a square, in the order in which they change. */
 export function rollouts(state: State): Section {
   const body = h('div', { class: 'rollouts' });
-  const element = panel('rollouts', 'Roll-outs', [], body);
+  const element = panel('rollouts', 'Rollouts', [], body);
   return {
-    id: 'rollouts', title: 'Roll-outs', needs: ['network/waves', 'network/directives'], element,
+    id: 'rollouts', title: 'Rollouts', order: 30, needs: ['network/waves', 'network/directives'], element,
     isShown: () => state.rows('network/waves').length > 0,
     draw: () => {
       const rows = state.rows('network/waves');
@@ -32,15 +33,15 @@ const SQUARES = 48;
 
 function square(row: WaveRow): HTMLElement {
   return h('span', {
-    class: `cell ${look(row.state)}`, role: 'img', 'aria-label': `${row.node} ${row.state}`,
-    title: `${row.node}: ${[row.state, row.detail].filter(Boolean).join(', ')}`,
+    class: `cell ${look(row.state)}`, role: 'img', 'aria-label': `${row.node} ${label(row.state)}`,
+    title: `${row.node}: ${[label(row.state), row.detail].filter(Boolean).join(', ')}`,
   });
 }
 
 function shares(wave: WaveRow[]): HTMLElement {
   const states = [...groupBy(wave, (row) => row.state)];
   return h('span', { class: 'shares' }, ...states.map(([name, rows]) =>
-    mark(look(name), `${rows.length.toLocaleString()} ${STATES[name]?.[1] ?? name}`)));
+    mark(look(name), `${rows.length.toLocaleString()} ${label(name)}`)));
 }
 
 function rollout(state: State, rows: WaveRow[]): HTMLElement {
@@ -50,9 +51,9 @@ function rollout(state: State, rows: WaveRow[]): HTMLElement {
   const waves = [...groupBy(rows, (row) => String(row.wave)).values()];
   const overall = rows.some((row) => look(row.state) === 'bad') ? 'bad' : done === rows.length ? 'well' : 'busy';
   return h('article', {},
-    h('h3', {}, component, ' ', h('span', { class: 'soft' }, `${from || 'before'} → ${to}`)),
+    h('h3', {}, component, ' ', h('span', { class: 'soft' }, `${from || 'previous'} → ${to}`)),
     paused ? mark('warn', 'paused')
-      : mark(overall, `${done} of ${rows.length} members`),
+      : mark(overall, `${done} of ${rows.length} members updated`),
     h('ol', { class: 'waves' }, ...waves.map((wave, i) => h('li', {},
       h('span', { class: 'soft' }, `Wave ${i + 1}`),
       waves.some((one) => one.length > SQUARES) ? shares(wave) : h('span', { class: 'cells' }, ...wave.map(square))))),

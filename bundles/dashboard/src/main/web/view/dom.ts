@@ -3,7 +3,7 @@ type Attributes = Record<string, string | number | boolean | undefined | ((event
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** Makes an element. Texts stay texts, whatever is in them: nothing on this page is read as HTML. */
+/** Creates an element. Strings become text nodes: nothing on this page is parsed as HTML. */
 export function h<T extends keyof HTMLElementTagNameMap>(
   tag: T, attributes: Attributes = {}, ...children: Child[]
 ): HTMLElementTagNameMap[T] {
@@ -34,4 +34,16 @@ function fill<E extends Element>(element: E, attributes: Attributes, children: C
 /** A state in colour and words; the colour alone says nothing. */
 export function mark(state: 'well' | 'busy' | 'warn' | 'bad' | 'idle', text: string): HTMLElement {
   return h('span', { class: `mark ${state}` }, text);
+}
+
+export function meter(part: number, all: number, look: string): HTMLElement {
+  return h('progress', { class: look, max: Math.max(all, 1), value: part, 'aria-hidden': 'true' });
+}
+
+/** A list that wraps between its items, and not at the hyphens within them. */
+export function names(all: string[], most: number, item: (name: string) => Node | string = String): HTMLElement {
+  const first = all.slice(0, most);
+  return h('span', {},
+    ...first.flatMap((name, i) => [h('span', { class: 'name' }, item(name), i < first.length - 1 && ','), ' ']),
+    all.length > most && `and ${(all.length - most).toLocaleString()} more`);
 }

@@ -1,20 +1,27 @@
+import { plain, valueOf } from '../declared/values.ts';
 import { h } from './dom.ts';
 
-/** Gives the reader a file. */
+/** Downloads a text as a file. */
 export function download(name: string, type: string, text: string): void {
   const address = URL.createObjectURL(new Blob([text], { type }));
   h('a', { href: address, download: name }).click();
   URL.revokeObjectURL(address);
 }
 
-/** Lines as RFC 4180 has them. What a spreadsheet would take for a formula is made a text, for others wrote it. */
-export function csv(lines: string[][]): string {
-  return lines.map((line) => `${line.map(cell).join(',')}\r\n`).join('');
+/** Records as RFC 4180 CSV, with a column for each field. Values are not rounded or shortened. */
+export function csv(records: Record<string, unknown>[]): string {
+  const fields = [...new Set(records.flatMap((record) => Object.keys(record)))];
+  return [fields, ...records.map((record) => fields.map((field) => valueOf(record, field)))]
+    .map((line) => `${line.map(cell).join(',')}\r\n`).join('');
 }
 
-function cell(text: string): string {
-  const safe = /^[=+\-@\t\r]/.test(text) && !/^-?[\d.]+$/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+/** Where a spreadsheet may find a formula: at the start, or after what some locales use as a separator. */
+const FORMULA = /(^|[;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])/g;
+
+/** An apostrophe keeps a spreadsheet from running a text, which any member may have written. */
+function cell(value: unknown): string {
+  const safe = typeof value === 'number' ? String(value) : plain(value).replace(FORMULA, "$1'");
+  return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
 const DRAWN = ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity', 'font-family', 'font-size',

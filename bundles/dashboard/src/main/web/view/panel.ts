@@ -1,5 +1,6 @@
 import type { Path } from '../api/answers.ts';
 import type { State } from '../api/state.ts';
+import type { Notice } from '../model/notices.ts';
 import { h } from './dom.ts';
 import { Table } from './table.ts';
 import type { Column } from './table.ts';
@@ -9,8 +10,13 @@ export interface Section {
   id: string;
   title: string;
   element: HTMLElement;
-  /** What it shows. */
+  /** Its position on the page; lower comes first. */
+  order?: number;
+  /** The commands whose responses it shows. */
   needs: Path[];
+  /** Sends the section's own requests that are due. */
+  poll?(now: number): Promise<void>;
+  notices?(): Notice[];
   draw(): void;
   /** Whether there is something to show; if it does not say, there is. */
   isShown?(): boolean;
@@ -31,13 +37,17 @@ export function button(text: string, title: string, act: () => void, look = ''):
 interface Listing<R> {
   id: string;
   title: string;
+  order: number;
+  half?: boolean;
   needs: Path[];
   columns: Column<R>[];
   rows(state: State): R[];
   key(row: R): string;
-  /** What is said where there is nothing. */
+  /** The record of a row in the CSV file. */
+  data(row: R): Record<string, unknown>;
+  /** The text for an empty table. */
   empty: string;
-  /** Stands between heading and table, made anew each time. */
+  /** Content between the heading and the table. */
   above?(state: State): Node[];
   tools?: Node[];
   choose?(row: R): void;
@@ -46,13 +56,14 @@ interface Listing<R> {
 
 /** A section that is a table. */
 export function listing<R>(state: State, what: Listing<R>): Section {
-  const table = new Table(what.id, what.columns, what.key, what.choose);
+  const table = new Table(what.id, what.columns, what.key, what.data, what.choose);
   const above = h('div', { class: 'above' });
   const empty = h('p', { class: 'empty' }, what.empty);
-  const save = button('CSV', `Save ${what.title.toLowerCase()} as a file`, () => table.save(), 'quiet');
+  const save = button('CSV', 'Download as CSV', () => table.save(), 'quiet');
   const element = panel(what.id, what.title, [...(what.tools ?? []), save], above, empty, table.element);
+  element.classList.toggle('half', what.half === true);
   return {
-    id: what.id, title: what.title, needs: what.needs, element,
+    id: what.id, title: what.title, order: what.order, needs: what.needs, element,
     search: (text) => table.search(text),
     isShown: () => what.isShown?.() ?? true,
     draw: () => {
@@ -69,7 +80,7 @@ export function listing<R>(state: State, what: Listing<R>): Section {
   };
 }
 
-/** Names and values, such as the answer of `bft status`. */
+/** Names and values, without those that are empty. */
 export function facts(all: [name: string, value: string | number | Node | undefined | null][]): HTMLElement {
   return h('dl', { class: 'facts' }, ...all
     .filter(([, value]) => value !== undefined && value !== null && value !== '')

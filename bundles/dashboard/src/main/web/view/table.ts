@@ -3,17 +3,17 @@ import { csv, download } from './download.ts';
 
 export interface Column<R> {
   head: string;
-  /** What stands in the cell; the cell is made anew when it changes. */
+  /** The text of the cell. The cell is rendered again when it changes. */
   text(row: R): string;
-  /** The whole value, where the text is shortened: for the file, the search and the tooltip. */
+  /** The whole value, where the text is shortened: for the search and the tooltip. */
   whole?(row: R): string;
   /** How it is shown, if not as that text. */
   show?(row: R): Node;
-  /** By what it is known that it must be shown anew, if not by its text. */
+  /** What triggers rendering, if not a change of the text. */
   version?(row: R): string;
   /** By what it is sorted, if not by its text. */
   order?(row: R): number;
-  /** Left out where there is little room. */
+  /** Hidden in narrow windows. */
   minor?: boolean;
   kind?: 'number' | 'code' | 'short';
 }
@@ -32,10 +32,13 @@ export class Table<R> {
   private most = FIRST;
   readonly element: HTMLElement;
 
-  /** @param key what is a row's own for as long as it is there */
+  /**
+   * @param key identifies a row across updates
+   * @param data the record of a row in the CSV file
+   */
   constructor(
     private readonly name: string, private readonly columns: Column<R>[], private readonly key: (row: R) => string,
-    private readonly choose?: (row: R) => void,
+    private readonly data: (row: R) => Record<string, unknown>, private readonly choose?: (row: R) => void,
   ) {
     this.heads = columns.map((column) => h('th', { class: kind(column), scope: 'col' },
       column.head && h('button', { type: 'button', click: () => this.sort(column) }, column.head)));
@@ -55,8 +58,7 @@ export class Table<R> {
   }
 
   save(): void {
-    const texts = this.wanted().map((row) => this.columns.map((column) => whole(column, row)));
-    download(`${this.name}.csv`, 'text/csv', csv([this.columns.map((column) => column.head), ...texts]));
+    download(`${this.name}.csv`, 'text/csv', csv(this.wanted().map(this.data)));
   }
 
   private wanted(): R[] {
@@ -70,15 +72,17 @@ export class Table<R> {
     const { column, down } = sorted;
     const compare = column.order
       ? (a: R, b: R) => column.order!(a) - column.order!(b)
-      : (a: R, b: R) => column.text(a).localeCompare(column.text(b), undefined, { numeric: true });
+      : (a: R, b: R) => whole(column, a).localeCompare(whole(column, b), undefined, { numeric: true });
     return [...found].sort((a, b) => (down ? compare(b, a) : compare(a, b)));
   }
 
   private draw(): void {
     const wanted = this.wanted();
+    const used = new Set<string>();
     const gone = new Set(this.shown.keys());
     wanted.slice(0, this.most).forEach((row, i) => {
-      const key = this.key(row);
+      const key = used.has(this.key(row)) ? `${this.key(row)}\n${i}` : this.key(row);
+      used.add(key);
       gone.delete(key);
       const element = this.row(key, row);
       if (this.body.children[i] !== element) {
@@ -102,7 +106,7 @@ export class Table<R> {
       this.shown.set(key, known);
       if (this.choose) {
         element.classList.add('choice');
-        element.addEventListener('click', () => this.chosen(key));
+        element.addEventListener('click', (event) => (event.target as Element).closest('a') ?? this.chosen(key));
       }
     }
     const { row: element, versions } = known;

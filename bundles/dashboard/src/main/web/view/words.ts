@@ -27,7 +27,14 @@ export function time(text: string, now = new Date()): string {
   return at.toDateString() === now.toDateString() ? clock : `${at.toLocaleDateString('sv-SE')} ${clock}`;
 }
 
-/** The end of a peer id, by which people tell two apart. */
+/** Seconds in the largest unit that keeps them readable. */
+export function duration(seconds: number): string {
+  const [size, unit] = ([[86_400, 'd'], [3600, 'h'], [60, 'min']] as const)
+    .find(([one]) => seconds >= 2 * one) ?? [1, 's'];
+  return `${Math.round(seconds / size)} ${unit}`;
+}
+
+/** The end of a peer ID or CID, which is enough to distinguish two. */
 export function brief(peer: string): string {
   return peer.length > 12 ? `…${peer.slice(-8)}` : peer;
 }

@@ -40,6 +40,7 @@ public final class DashboardBench {
             "network/roles",
             "network/proposals",
             "network/audit",
+            "dashboard/views",
             "p2p/peers",
             "node/status",
             "node/health");

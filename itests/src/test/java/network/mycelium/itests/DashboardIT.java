@@ -102,7 +102,7 @@ class DashboardIT {
     }
 
     private static boolean isBuilt() throws Exception {
-        return !get("/dashboard/").body().contains("made without Node.js");
+        return !get("/dashboard/").body().contains("built without Node.js");
     }
 
     private static HttpResponse<String> get(String path) throws Exception {
@@ -195,17 +195,18 @@ class DashboardIT {
             var page = new DashboardPage(browser);
             browser.window(1360, 900, false);
             browser.open(root + "/dashboard/#token=" + token);
-            browser.awaitText("5/5 members heard", "Nothing is directed yet");
+            browser.awaitText("5/5 members reachable", "No directives yet");
             directs(page, all);
             rollsOutAndBack(page, all);
             promotes(page);
+            showsNodes(page);
             if (laboratory != null) {
                 deploys(page);
             }
-            browser.awaitText("5/5 members heard", "All is as it should be");
+            browser.awaitText("5/5 members reachable", "No problems");
             long at = System.nanoTime();
             all.get(1).kill();
-            browser.awaitText("4/5 members heard", "cellar is not heard");
+            browser.awaitText("4/5 members reachable", "cellar is unreachable");
             if (Boolean.getBoolean("pictures.record")) {
                 // The README's picture shows a member that has been unreachable for ten seconds.
                 await().atMost(SOON).until(() -> System.nanoTime() - at > 10_000_000_000L);
@@ -221,6 +222,38 @@ class DashboardIT {
             withdraws(page);
             usesKeys(browser);
             showsHostileText(page);
+        }
+    }
+
+    /// The serving node, and one that it reaches over the network.
+    private static void showsNodes(DashboardPage page) throws Exception {
+        for (String name : List.of("founder", "attic")) {
+            page.follow("members", name);
+            page.browser().awaitText("Node " + name, "Uptime");
+            page.awaitUsage("member-usage", 1);
+            page.browser().awaitValue("/Z INFO /.test(document.querySelector('#member-log pre').textContent)", true);
+            page.back();
+        }
+    }
+
+    @Test
+    void a_view_comes_and_goes_with_its_component() throws Exception {
+        String token = token("views");
+        String hasTrust = "document.querySelector('#trust') !== null";
+        try (Browser browser = browser("views")) {
+            browser.open(root + "/dashboard/#token=" + token);
+            browser.awaitValue("'ready' in document.documentElement.dataset", true);
+            assertThat(browser.value(hasTrust)).isEqualTo(false);
+            founder.send("component", "load", "trust").ok();
+            browser.awaitValue(hasTrust, true);
+            founder.send("component", "unload", "trust").ok();
+            browser.awaitValue(hasTrust, false);
+
+            // A read-only token sees CPU and memory, but no log.
+            var page = new DashboardPage(browser);
+            page.follow("members", "founder");
+            page.awaitUsage("member-usage", 1);
+            browser.awaitText("This log requires a token created with --operator");
         }
     }
 
@@ -264,6 +297,8 @@ class DashboardIT {
         page.browser().awaitText(name, label, problem);
         page.choose(name);
         page.browser().awaitValue("document.querySelector('#network .side h3').textContent", name);
+        page.follow("members", name);
+        page.browser().awaitText("Node " + name, label);
         assertThat(page.browser().value("document.querySelectorAll('img').length"))
                 .isEqualTo(0);
         assertThat(page.browser().value("document.title").toString()).contains("meadow");
@@ -286,13 +321,13 @@ class DashboardIT {
                 "It would run on 5 of 5 members");
         page.browser().awaitText("1.0.0 → 2.0.0", "Wave 2");
         page.clickRow("components", "weather", "Pause");
-        page.confirm(Map.of(), "Pause", "No further member changes its version");
+        page.confirm(Map.of(), "Pause", "No further member is updated");
         page.browser().awaitText("paused");
         page.clickRow("components", "weather", "Resume");
-        page.confirm(Map.of(), "Resume", "The next wave changes its version");
+        page.confirm(Map.of(), "Resume", "The next wave starts");
         await().atMost(SOON).until(() -> all.stream().anyMatch(node -> runs(node, "2.0.0")));
         page.clickRow("components", "weather", "Roll back");
-        page.confirm(Map.of(), "Roll back", "go back to 1.0.0");
+        page.confirm(Map.of(), "Roll back", "will return to 1.0.0");
         TestNetwork.awaitVersion(all, "1.0.0");
     }
 
@@ -320,13 +355,22 @@ class DashboardIT {
 
     /// The component comes by the page, too; its image does not.
     private static void deploys(DashboardPage page) throws Exception {
-        page.click(".absent", "Containers and machines");
-        page.confirm(Map.of(), "Load", "Restarts");
+        page.click("#views", "Load component…");
+        page.confirm(Map.of("component", "containers"), "Load", "Restarts");
         founder.send("container", "import", ContainerNetwork.image("nginx"), "nginx")
                 .ok();
         page.click("#services", "Deploy…");
         page.confirm(Map.of("image", "nginx", "name", "web", "replicas", "2"), "Deploy", "It would run on 2 of 5");
-        page.browser().awaitText("2 of 2");
+        page.browser().awaitValue("document.querySelector('#services').innerText.includes('2 of 2')", true);
+
+        page.follow("services", "web");
+        page.browser().awaitText("Service web");
+        page.awaitUsage("service-usage", 2);
+        page.browser().awaitValue("document.querySelector('#service-log').innerText.includes('Loading')", false);
+        assertThat(page.browser().value("document.querySelector('#service-log').innerText").toString())
+                .matches("(?s).*(nginx|The log is empty).*");
+        page.browser().picture(Path.of("target/pictures/service.webp"));
+        page.back();
     }
 
     /// What others wrote is in files as it is on the page.
@@ -340,16 +384,19 @@ class DashboardIT {
                 .hasSize(6)
                 .first()
                 .asString()
-                .startsWith("Name,State,Roles");
+                .isEqualTo("name,peer,reachable,status,roles,labels,components,access,joined");
+        assertThat(Files.readString(folder.resolve("members.csv")))
+                .contains(TestNetwork.peer(founder))
+                .containsPattern("\\d{4}-\\d\\d-\\d\\dT");
     }
 
     private static void withdraws(DashboardPage page) throws Exception {
         if (laboratory != null) {
-            page.clickRow("services", "web", "End");
-            page.confirm(Map.of(), "End it", "web ends on all nodes");
+            page.clickRow("services", "web", "Remove");
+            page.confirm(Map.of(), "Remove", "web stops on all nodes");
         }
-        page.clickRow("components", "weather", "Withdraw");
-        page.confirm(Map.of(), "Withdraw", "Nothing is directed about weather any more");
+        page.clickRow("components", "weather", "Remove");
+        page.confirm(Map.of(), "Remove", "The directive for weather is removed");
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(TestNetwork.rows(founder, "network", "directives"))
                         .isEmpty());
@@ -379,6 +426,13 @@ class DashboardIT {
             assertThat(browser.value("document.querySelectorAll('.node').length"))
                     .isEqualTo(1000);
             browser.picture(PICTURES.resolve("dashboard-thousand.webp"));
+
+            browser.awaitText("stock has 1/2 replicas ready", "Raft group", "Lower bound");
+            for (int width : List.of(1440, 1000, 700, 390)) {
+                browser.window(width, 900, false);
+                assertThat(new DashboardPage(browser).brokenWords()).as("at %d px", width).isEmpty();
+                assertThat(browser.value("document.documentElement.scrollWidth")).isEqualTo(width);
+            }
         } finally {
             simulation.destroy();
             simulation.waitFor();

@@ -73,7 +73,7 @@ record DashboardPage(Browser browser) {
                 for (Map.Entry<String, String> field : fields.entrySet()) {
                     browser.value(filled(FILL, field.getKey(), field.getValue()));
                 }
-                isClicked(FOOTER, "", "Show the plan");
+                isClicked(FOOTER, "", "Preview");
             }
             assertThat(browser.text()).contains(plan);
         });
@@ -93,6 +93,44 @@ record DashboardPage(Browser browser) {
             browser.value(click);
             return browser.text().contains("Promote…");
         });
+    }
+
+    /// Follows the link with this text in a section.
+    void follow(String section, String text) {
+        String click = """
+                (() => {
+                  const [within, text] = %s;
+                  const link = [...document.querySelectorAll(`#${within} a`)].find((one) => one.textContent === text);
+                  link?.click();
+                  return Boolean(link);
+                })()""";
+        browser.awaitValue(filled(click, section, text), true);
+    }
+
+    /// Waits until a section has this many charts with a measured CPU use and a memory use.
+    void awaitUsage(String section, int count) {
+        String measured = """
+                [...document.querySelectorAll('#%s article')]
+                  .filter((one) => /CPU [\\d.]+ %%.*Memory [\\d.]+ [KMG]iB/.test(one.textContent)).length""";
+        browser.awaitValue(measured.formatted(section), count);
+    }
+
+    void back() throws Exception {
+        browser.value("location.hash = ''");
+        browser.awaitValue("document.querySelector('#members').checkVisibility()", true);
+    }
+
+    /// The words in table cells that are split across lines.
+    String brokenWords() throws Exception {
+        return browser.value("""
+                [...document.querySelectorAll('td, td *')].flatMap((cell) => [...cell.childNodes])
+                  .filter((node) => node.nodeType === Node.TEXT_NODE)
+                  .flatMap((node) => [...node.data.matchAll(/\\w+/g)].filter((word) => {
+                    const range = new Range();
+                    range.setStart(node, word.index);
+                    range.setEnd(node, word.index + word[0].length);
+                    return new Set([...range.getClientRects()].map((box) => box.top)).size > 1;
+                  })).join(' ')""").toString();
     }
 
     /// Saves what a button offers as a file.

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.osgi.service.component.annotations.Component;
 
-/// `/dashboard/`: the page and its parts, for everybody: they say nothing of the node. The page may load its own parts,
-/// ask its own node and nobody else, and make no HTML of texts.
+/// `/dashboard/`: the page and its assets. They are public, because they contain no data of the node. The policy lets
+/// the page load only its own assets, call only its own node, and never parse text as HTML.
 @Component(
         service = Servlet.class,
         property = {"osgi.http.whiteboard.servlet.pattern=/dashboard/*", "osgi.http.whiteboard.servlet.name=dashboard"})
@@ -34,7 +34,7 @@ public final class PageServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getPathInfo();
         if (path == null) {
-            // Its parts are beside it, which the address must show.
+            // Relative asset URLs require the trailing slash.
             response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);
             response.setHeader("Location", request.getRequestURI() + "/");
             return;
@@ -48,7 +48,7 @@ public final class PageServlet extends HttpServlet {
             }
             response.setContentType(TYPES.get(named.group(1)));
             response.setHeader("Content-Security-Policy", POLICY);
-            // Parts are named by their content.
+            // An asset has the hash of its content in its name.
             response.setHeader("Cache-Control", part.equals(PAGE) ? "no-cache" : "public, max-age=31536000, immutable");
             in.transferTo(response.getOutputStream());
         }
@@ -58,8 +58,8 @@ public final class PageServlet extends HttpServlet {
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         response.setContentType("text/plain; charset=utf-8");
         String text = part.equals(PAGE)
-                ? "This build has no page: it was made without Node.js. `mycelium network status` shows the network."
-                : "The page has no such part; load it anew.";
+                ? "This build has no page: it was built without Node.js. `mycelium network status` shows the network."
+                : "Asset not found. Reload the page.";
         response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,3 +1,2 @@
-/// The dashboard: a page for browsers. It is built from `src/main/web`; all that it shows comes from the HTTP API, by
-/// the token of who looks.
+/// The web UI, built from `src/main/web`. All its data comes from the HTTP API, with the user's token.
 package network.mycelium.dashboard;
