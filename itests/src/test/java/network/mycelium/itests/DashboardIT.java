@@ -367,7 +367,9 @@ class DashboardIT {
         page.browser().awaitText("Service web");
         page.awaitUsage("service-usage", 2);
         page.browser().awaitValue("document.querySelector('#service-log').innerText.includes('Loading')", false);
-        assertThat(page.browser().value("document.querySelector('#service-log').innerText").toString())
+        assertThat(page.browser()
+                        .value("document.querySelector('#service-log').innerText")
+                        .toString())
                 .matches("(?s).*(nginx|The log is empty).*");
         page.browser().picture(Path.of("target/pictures/service.webp"));
         page.back();
@@ -430,8 +432,11 @@ class DashboardIT {
             browser.awaitText("stock has 1/2 replicas ready", "Raft group", "Lower bound");
             for (int width : List.of(1440, 1000, 700, 390)) {
                 browser.window(width, 900, false);
-                assertThat(new DashboardPage(browser).brokenWords()).as("at %d px", width).isEmpty();
-                assertThat(browser.value("document.documentElement.scrollWidth")).isEqualTo(width);
+                assertThat(new DashboardPage(browser).brokenWords())
+                        .as("at %d px", width)
+                        .isEmpty();
+                assertThat(browser.value("document.documentElement.scrollWidth"))
+                        .isEqualTo(width);
             }
         } finally {
             simulation.destroy();

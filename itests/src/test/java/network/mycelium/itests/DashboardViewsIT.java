@@ -28,7 +28,8 @@ class DashboardViewsIT {
         List<String> components = new ArrayList<>();
         try (BundledCommands bundled = BundledCommands.read()) {
             bundled.lists()
-                    .forEach(list -> list.commands().forEach(one -> commands.put(list.scope() + " " + one.name(), one)));
+                    .forEach(list ->
+                            list.commands().forEach(one -> commands.put(list.scope() + " " + one.name(), one)));
             for (Path file : bundled.jars()) {
                 try (var jar = new JarFile(file.toFile())) {
                     JarEntry entry = jar.getJarEntry("OSGI-INF/dashboard.json");

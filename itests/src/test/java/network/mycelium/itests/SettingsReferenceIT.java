@@ -68,8 +68,7 @@ class SettingsReferenceIT {
     @Test
     void each_setting_has_a_description() {
         assertThat(GROUPS).hasSizeGreaterThan(20);
-        assertThat(GROUPS.entrySet().stream()
-                        .flatMap(group -> undescribed(group.getKey(), group.getValue())))
+        assertThat(GROUPS.entrySet().stream().flatMap(group -> undescribed(group.getKey(), group.getValue())))
                 .as("settings without @AttributeDefinition(description = ...)")
                 .isEmpty();
     }

@@ -10,7 +10,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String host() default "127.0.0.1";
 
     @AttributeDefinition(
-            description = "Port to listen on; 0 selects a free port, shown by `http status` and written to run/http-port",
+            description =
+                    "Port to listen on; 0 selects a free port, shown by `http status` and written to run/http-port",
             min = "0",
             max = "65535")
     int port() default 8680;
@@ -26,8 +27,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     @AttributeDefinition(description = "PEM file with the private key of the certificate, in PKCS #8, not encrypted")
     String key() default "";
 
-    @AttributeDefinition(
-            description = "Allowed host names, besides localhost and IP addresses")
+    @AttributeDefinition(description = "Allowed host names, besides localhost and IP addresses")
     String[] hosts() default {};
 
     @AttributeDefinition(description = "Whether /metrics is served without a token")

@@ -105,7 +105,7 @@ public final class MonitoringCommands implements CommandGroup {
         return command.access().compareTo(Access.READ_ONLY) <= 0 && !command.local() && !command.usesKey();
     }
 
-    private Object run(Arguments a, List<String> command, PrintStream out) throws IOException {
+    private Object run(Arguments a, List<String> command, PrintStream out) throws IOException, CommandException {
         String node = a.text("NODE");
         List<String> words = new ArrayList<>(command);
         if (a.has("--json")) {

@@ -90,7 +90,8 @@ public final class ApiServlet extends HttpServlet {
             Replies.error(
                     response,
                     HttpServletResponse.SC_FORBIDDEN,
-                    "%s uses the key of this node: it requires a token created with --operator.".formatted(route.name()));
+                    "%s uses the key of this node: it requires a token created with --operator."
+                            .formatted(route.name()));
             return;
         }
         Optional<CallerSlots.Slot> slot = slots.take(token.id(), false);

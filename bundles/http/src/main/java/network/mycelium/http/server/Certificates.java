@@ -172,7 +172,8 @@ public final class Certificates implements AutoCloseable {
         int to = text.indexOf("-----END PRIVATE KEY-----");
         if (from < 0 || to < from) {
             throw new GeneralSecurityException(
-                    "%s contains no private key in PKCS #8. `openssl pkcs8 -topk8 -nocrypt` writes one.".formatted(key));
+                    "%s contains no private key in PKCS #8. `openssl pkcs8 -topk8 -nocrypt` writes one."
+                            .formatted(key));
         }
         byte[] bytes;
         try {

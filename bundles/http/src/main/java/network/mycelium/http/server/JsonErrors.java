@@ -22,8 +22,7 @@ final class JsonErrors implements Request.Handler {
 
     private static String message(int status) {
         return switch (status) {
-            case HttpStatus.BAD_REQUEST_400 ->
-                "Malformed request: invalid path, query or headers.";
+            case HttpStatus.BAD_REQUEST_400 -> "Malformed request: invalid path, query or headers.";
             case HttpStatus.NOT_FOUND_404 ->
                 "There is nothing here; `help` in a shell lists the commands, each under /api/v1/SCOPE/COMMAND.";
             case HttpStatus.PAYLOAD_TOO_LARGE_413 -> "The body is too large.";
