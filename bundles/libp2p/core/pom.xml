@@ -9,6 +9,7 @@
   <name>Mycelium :: libp2p :: core</name>
   <description>The algorithms of libp2p in plain Java, without sockets and clocks: keys, Noise, gossipsub.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>

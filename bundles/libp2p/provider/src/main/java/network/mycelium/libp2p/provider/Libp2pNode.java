@@ -37,6 +37,7 @@ import network.mycelium.libp2p.provider.gossip.GossipService;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.protocols.Perf;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.node.metrics.MetricSource;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.Constants;
@@ -150,6 +151,7 @@ public final class Libp2pNode {
             register(Envelopes.class, new NodeEnvelopes(key));
             register(Sealing.class, new NodeSealing(key, new SecureRandom()));
             register(Host.class, swarm);
+            register(MetricSource.class, swarm::protocolMetrics);
             register(AddressManager.class, swarm.addressManager());
             register(PeerDiscovery.class, swarm.discovery());
             registrations.add(context.registerService(

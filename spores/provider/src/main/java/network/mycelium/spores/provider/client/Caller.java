@@ -14,8 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.core.store.Command;
@@ -274,15 +272,9 @@ final class Caller {
             if (host.connection(server).isEmpty() && !dials.mayDial(System.nanoTime())) {
                 throw new NotSentException("it is not connected, and was dialled in vain a moment ago");
             }
-            try (Stream stream = host.open(server, Server.PROTOCOL)) {
-                stream.timeout(limit);
-                Delimited.write(stream, message);
-                Answer answer = Messages.answer(Delimited.read(stream.input(), Server.MAX_ANSWER));
-                dials.answered(System.nanoTime());
-                return answer;
-            } catch (IllegalArgumentException e) {
-                throw new IOException("it answers in a way that is not understood", e);
-            }
+            Answer answer = here.rpc().callEncoded(protocol -> host.open(server, protocol), message, limit);
+            dials.answered(System.nanoTime());
+            return answer;
         }
 
         private CoordinationException failed(String reason) {

@@ -1,8 +1,6 @@
 package network.mycelium.spores.provider.client;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +12,13 @@ import java.util.function.Function;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.libp2p.core.wire.MessageCodec;
+import network.mycelium.libp2p.core.wire.RequestResponse;
+import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CallerSlots;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.core.raft.Raft;
 import network.mycelium.spores.core.store.Command;
@@ -50,7 +52,7 @@ import network.mycelium.spores.provider.raft.UnavailableException;
 ///
 /// At most [#MAX_AT_ONCE] requests are answered at once, [#MAX_PER_CALLER] of them of one node; the next one is sent
 /// elsewhere. Safe from any thread.
-final class Server implements ProtocolHandler {
+final class Server implements ProtocolHandler, MetricSource {
     static final String PROTOCOL = "/mycelium/spores/1.0.0";
 
     /// A request, in bytes. An entry of the log must fit into a message between members.
@@ -66,56 +68,52 @@ final class Server implements ProtocolHandler {
     private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(5);
 
     private static final long MAX_LIFE_MILLIS = TimeUnit.DAYS.toMillis(1) + Transactions.STEP.toMillis();
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long LOOK_MILLIS = 500;
 
     private final PrimaryGroup primary;
     private final Function<PeerId, Access> access;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
-    private final BufferBudget buffers = new BufferBudget(MAX_BUFFERED, PATIENCE);
+    private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
+            PROTOCOL,
+            TIMEOUT,
+            new MessageCodec<>(MAX_REQUEST, Messages::encode, Messages::request),
+            new MessageCodec<>(MAX_ANSWER, Messages::encode, Messages::answer));
+    private final RequestServer<Request, Answer> handler;
 
     /// @param access what a peer's certificate allows; RESTRICTED if it has none
     Server(PrimaryGroup primary, Function<PeerId, Access> access) {
         this.primary = primary;
         this.access = access;
+        this.handler = rpc.server(this::answer)
+                .limitBuffers(MAX_BUFFERED, answer -> (int) Math.min(Excerpt.size(answer), MAX_BUFFERED))
+                .limitRequests(
+                        caller -> slots.take(caller.toString(), access.apply(caller) == Access.FULL),
+                        new Elsewhere("", "this node has reached its limit of concurrent requests", true))
+                .onInvalidRequest(reason -> new Refusal(Kind.INVALID, "invalid request: " + reason))
+                .onOversizedResponse(Server::oversized);
+    }
+
+    /// The client side of the protocol, which shares its metrics with this server.
+    RequestResponse<Request, Answer> rpc() {
+        return rpc;
     }
 
     @Override
     public void handle(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
-        InputStream in = stream.input();
-        int size = Delimited.size(in, MAX_REQUEST);
-        if (size < 0) {
-            throw new EOFException(stream.peer() + " sent no request");
-        }
-        Answer answer = buffers.with(size, () -> answer(stream.peer(), Delimited.body(in, size)));
-        buffers.with((int) Math.min(Excerpt.size(answer), MAX_BUFFERED), () -> {
-            write(stream, answer);
-            return answer;
-        });
+        handler.handle(stream);
     }
 
-    private static void write(Stream stream, Answer answer) throws IOException {
-        byte[] message = Messages.encode(answer);
-        if (message.length > MAX_ANSWER) {
-            message = Messages.encode(new Refusal(
-                    Kind.INVALID,
-                    "the answer has %d bytes, of %d at most: ask for less at once (a transaction was done)"
-                            .formatted(message.length, MAX_ANSWER)));
-        }
-        Delimited.write(stream, message);
+    @Override
+    public List<Metric> read() {
+        return handler.read();
     }
 
-    private Answer answer(PeerId caller, byte[] request) {
-        Optional<CallerSlots.Slot> slot = slots.take(caller.toString(), access.apply(caller) == Access.FULL);
-        if (slot.isEmpty()) {
-            return new Elsewhere("", "this node answers as many requests already as it can", true);
-        }
-        try (CallerSlots.Slot held = slot.get()) {
-            return answer(caller, Messages.request(request));
-        } catch (IllegalArgumentException e) {
-            return new Refusal(Kind.INVALID, "the request is not understood: " + e.getMessage());
-        }
+    private static Answer oversized(int bytes) {
+        return new Refusal(
+                Kind.INVALID,
+                "the response has %d bytes and the limit is %d: read fewer keys at once (a transaction was applied)"
+                        .formatted(bytes, MAX_ANSWER));
     }
 
     /// Answers a node, which may be this one.
@@ -195,7 +193,7 @@ final class Server implements ProtocolHandler {
 
     private static <T> T result(CompletableFuture<T> future) throws InterruptedException, TimeoutException {
         try {
-            return future.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof UnavailableException unavailable
                     ? unavailable

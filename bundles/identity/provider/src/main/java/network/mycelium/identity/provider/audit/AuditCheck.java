@@ -19,23 +19,30 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.libp2p.core.wire.MessageCodec;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.libp2p.core.wire.RequestResponse;
+import network.mycelium.libp2p.core.wire.RequestServer;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.MetricSource;
 
 /// Asks the members that are connected which heads of this node's audit log they heard, and compares the log with
 /// them. A member is told of its own log alone.
-public final class AuditCheck implements ProtocolHandler {
+public final class AuditCheck implements ProtocolHandler, MetricSource {
     public static final String PROTOCOL = "/mycelium/audit/1.0.0";
     private static final Logger LOG = System.getLogger(AuditCheck.class.getName());
     private static final int MAX_ANSWER = 64 * 1024;
     private static final int MAX_KEYS = 16;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Host host;
     private final AuditLog log;
     private final AuditHeads heads;
     private final Function<PeerId, Optional<Member>> members;
+    private final RequestResponse<Void, List<byte[]>> rpc = RequestResponse.withoutRequest(
+            PROTOCOL, TIMEOUT, new MessageCodec<>(MAX_ANSWER, AuditCheck::encode, AuditCheck::decode));
+    private final RequestServer<Void, List<byte[]>> server = rpc.server((peer, none) -> headsOf(peer));
 
     public AuditCheck(Host host, AuditLog log, AuditHeads heads, Function<PeerId, Optional<Member>> members) {
         this.host = host;
@@ -50,12 +57,33 @@ public final class AuditCheck implements ProtocolHandler {
 
     @Override
     public void handle(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
+        server.handle(stream);
+    }
+
+    @Override
+    public List<Metric> read() {
+        return server.read();
+    }
+
+    private List<byte[]> headsOf(PeerId peer) {
+        return keys(peer).stream().flatMap(key -> heads.of(key).stream()).toList();
+    }
+
+    private static byte[] encode(List<byte[]> envelopes) {
         var out = new ProtoWriter();
-        for (PeerId key : keys(stream.peer())) {
-            heads.of(key).forEach(head -> out.bytes(1, head));
+        envelopes.forEach(envelope -> out.bytes(1, envelope));
+        return out.toBytes();
+    }
+
+    private static List<byte[]> decode(byte[] message) {
+        List<byte[]> envelopes = new ArrayList<>();
+        var in = new ProtoReader(message);
+        for (int field; (field = in.next()) != 0; ) {
+            if (field == 1) {
+                envelopes.add(in.bytes());
+            }
         }
-        Delimited.write(stream, out.toBytes());
+        return envelopes;
     }
 
     /// What each member heard of this node's log, and whether the log still agrees with it.
@@ -83,15 +111,10 @@ public final class AuditCheck implements ProtocolHandler {
 
     private List<AuditHeads.Head> ask(Connection connection) {
         List<AuditHeads.Head> found = new ArrayList<>();
-        try (Stream stream = connection.open(PROTOCOL)) {
-            stream.timeout(PATIENCE);
-            stream.closeWrite();
+        try {
             List<PeerId> own = keys(host.id());
-            var in = new ProtoReader(Delimited.read(stream.input(), MAX_ANSWER));
-            for (int field; (field = in.next()) != 0; ) {
-                if (field == 1) {
-                    found.add(heads.read(own, in.bytes()));
-                }
+            for (byte[] envelope : rpc.call(connection::open, null)) {
+                found.add(heads.read(own, envelope));
             }
         } catch (IOException | IllegalArgumentException e) {
             LOG.log(Level.WARNING, "{0} does not say what it heard: {1}", connection.peer(), e.getMessage());

@@ -25,11 +25,15 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Sealing;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.libp2p.core.wire.MessageCodec;
+import network.mycelium.libp2p.core.wire.RequestResponse;
+import network.mycelium.libp2p.core.wire.RequestServer;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.MetricSource;
 
 /// The keys to sealed contents: from the statement, from what this node was given before, or from another reader. Any
 /// reader gives them to any other, so nobody has to be there for those who come later. Thread-safe.
-public final class ContentKeys implements ProtocolHandler {
+public final class ContentKeys implements ProtocolHandler, MetricSource {
     public static final String PROTOCOL = "/mycelium/sealed/1.0.0";
     private static final Logger LOG = System.getLogger(ContentKeys.class.getName());
     private static final String DOMAIN = "mycelium-sealed";
@@ -38,7 +42,7 @@ public final class ContentKeys implements ProtocolHandler {
     /// Readers that are asked before it is given up.
     private static final int MAX_ASKED = 16;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final byte[] network;
     private final Host host;
@@ -47,6 +51,12 @@ public final class ContentKeys implements ProtocolHandler {
     private final Function<PeerId, Optional<Member>> members;
     private final Supplier<List<PeerId>> living;
     private final KeptKeys kept;
+    private final RequestResponse<KeyRequest, KeyAnswer> rpc = new RequestResponse<>(
+            PROTOCOL,
+            TIMEOUT,
+            new MessageCodec<>(MAX_REQUEST, KeyRequest::toBytes, KeyRequest::parse),
+            new MessageCodec<>(MAX_ANSWER, KeyAnswer::toBytes, KeyAnswer::parse));
+    private final RequestServer<KeyRequest, KeyAnswer> server = rpc.server(this::answer);
 
     /// @param network the network's id
     /// @param members who somebody is
@@ -112,15 +122,9 @@ public final class ContentKeys implements ProtocolHandler {
     }
 
     private byte[] ask(PeerId reader, Statement statement) throws IOException {
-        try (Stream stream = host.open(reader, PROTOCOL)) {
-            stream.timeout(PATIENCE);
-            var request = new KeyRequest(
-                    statement.kind(),
-                    statement.key(),
-                    Hash.sha256(statement.body()).bytes());
-            Delimited.write(stream, request.toBytes());
-            return KeyAnswer.parse(Delimited.read(stream.input(), MAX_ANSWER)).sealed();
-        }
+        var request = new KeyRequest(
+                statement.kind(), statement.key(), Hash.sha256(statement.body()).bytes());
+        return rpc.call(host, reader, request).sealed();
     }
 
     boolean mayRead(SealedContent content, PeerId peer) {
@@ -130,20 +134,18 @@ public final class ContentKeys implements ProtocolHandler {
                 .isPresent();
     }
 
-    /// Another reader asks. Only the key to what holds now is given, and only to who may read it by what is known here.
     @Override
     public void handle(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
-        KeyRequest request;
-        try {
-            request = KeyRequest.parse(Delimited.read(stream.input(), MAX_REQUEST));
-        } catch (IllegalArgumentException e) {
-            throw new IOException("A request for a key cannot be read", e);
-        }
-        Delimited.write(stream, answer(request, stream.peer()).toBytes());
+        server.handle(stream);
     }
 
-    private KeyAnswer answer(KeyRequest request, PeerId asker) {
+    @Override
+    public List<Metric> read() {
+        return server.read();
+    }
+
+    /// Returns only the key of a statement that is in effect, and only to a peer that this node knows as a reader.
+    private KeyAnswer answer(PeerId asker, KeyRequest request) {
         if (!SealedDocuments.KINDS.contains(request.kind())) {
             return KeyAnswer.NONE;
         }

@@ -1,13 +1,20 @@
 package network.mycelium.libp2p.provider.connections;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.ProtocolHandler;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.Metric.Sample;
+import network.mycelium.node.metrics.MetricSource;
 
 /// The protocols that this node offers. Thread-safe.
 public final class ProtocolTable {
@@ -88,6 +95,24 @@ public final class ProtocolTable {
 
     public Offer get(String protocol) {
         return offers.get(protocol);
+    }
+
+    /// The metrics of all handlers that are a [MetricSource]. Metrics with the same name are merged, because the
+    /// node publishes each name from one source only.
+    public List<Metric> metrics() {
+        Map<String, Metric> merged = new TreeMap<>();
+        offers.values().stream()
+                .map(offer -> offer.handler)
+                .distinct()
+                .flatMap(handler -> handler instanceof MetricSource source ? source.read().stream() : Stream.empty())
+                .forEach(metric -> merged.merge(metric.name(), metric, ProtocolTable::merge));
+        return List.copyOf(merged.values());
+    }
+
+    private static Metric merge(Metric first, Metric second) {
+        List<Sample> samples = new ArrayList<>(first.samples());
+        samples.addAll(second.samples());
+        return new Metric(first.name(), first.type(), first.help(), samples);
     }
 
     public Set<String> names() {

@@ -28,6 +28,7 @@ import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.protocols.Identify;
 import network.mycelium.libp2p.provider.protocols.IdentifyMessage;
 import network.mycelium.libp2p.provider.protocols.Ping;
+import network.mycelium.node.metrics.Metric;
 
 /// A node as its api shows it: listens, dials, and offers what every node offers. What there is of connections is the
 /// [ConnectionManager]'s, what is known of peers the [PeerBook]'s.
@@ -221,6 +222,11 @@ public final class Swarm implements Host, AutoCloseable {
     /// From now on the streams of all protocols that are taken back are waited for so long at most, together.
     public void limitDrains(Duration total) {
         manager.protocols().limitDrains(total);
+    }
+
+    /// The metrics of the registered protocol handlers.
+    public List<Metric> protocolMetrics() {
+        return manager.protocols().metrics();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package network.mycelium.spores.provider.client;
+package network.mycelium.libp2p.core.wire;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Limits the bytes of large requests and answers that a server holds at once. Thread-safe.
+/// Limits the bytes of large requests and responses that a server holds at once. Thread-safe.
 final class BufferBudget {
     /// Smaller messages are limited by their number alone, so that they never wait for large ones.
     private static final int SMALL = 32 << 10;
@@ -24,9 +24,9 @@ final class BufferBudget {
         this.timeout = timeout;
     }
 
-    /// Runs the work once so many bytes are free.
+    /// Runs the work when `size` bytes are free.
     ///
-    /// @throws IOException if they are not within the timeout
+    /// @throws IOException if they are not free within the timeout
     <T> T with(int size, Work<T> work) throws IOException {
         if (size <= SMALL) {
             return work.run();
