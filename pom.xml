@@ -97,6 +97,7 @@
     <!-- Fixed, so that the same sources give the same bytes (reproducible jars). -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <bnd.version>7.2.3</bnd.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <junit.version>6.1.3</junit.version>
     <surefire.version>3.5.6</surefire.version>
     <!-- Where tests have their files: ./mycelium test names a folder in memory. -->
@@ -184,8 +185,8 @@
       <dependency><groupId>biz.aQute.bnd</groupId><artifactId>biz.aQute.bndlib</artifactId><version>${bnd.version}</version></dependency>
       <dependency><groupId>biz.aQute.bnd</groupId><artifactId>biz.aQute.resolve</artifactId><version>${bnd.version}</version></dependency>
 
-      <!-- For tests, and private to components: the core reads and writes its messages by hand. -->
-      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>4.36.2</version></dependency>
+      <!-- A bundle of the built-in repository, for components. The core encodes its messages by hand. -->
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
       <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20260719</version></dependency>
 
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version></dependency>
@@ -212,6 +213,22 @@
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.3</version></plugin>
+        <plugin>
+          <!-- A module that names this plugin gets classes for the .proto files that it includes. -->
+          <groupId>io.github.ascopes</groupId>
+          <artifactId>protobuf-maven-plugin</artifactId>
+          <version>3.10.3</version>
+          <configuration>
+            <protocVersion>${protobuf.version}</protocVersion>
+            <sourceDirectories><sourceDirectory>${project.basedir}/src/main/resources</sourceDirectory></sourceDirectories>
+            <ignoreProjectDependencies>true</ignoreProjectDependencies>
+            <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+            <!-- bnd/incremental decides when a module is built. -->
+            <incrementalCompilation>false</incrementalCompilation>
+            <cleanOutputDirectories>true</cleanOutputDirectories>
+          </configuration>
+          <executions><execution><goals><goal>generate</goal></goals></execution></executions>
+        </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>

@@ -8,4 +8,8 @@
   <artifactId>support</artifactId>
   <name>Mycelium :: support</name>
   <description>Mechanisms that capabilities share. Plain Java without global state; a bundle embeds the packages that it uses.</description>
+  <dependencies>
+    <!-- Only for support.protobuf, whose users declare it themselves. -->
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><optional>true</optional></dependency>
+  </dependencies>
 </project>

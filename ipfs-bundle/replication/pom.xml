@@ -8,6 +8,9 @@
   <artifactId>ipfs.replication</artifactId>
   <name>Mycelium :: ipfs :: replication</name>
   <description>On which nodes content lies, and how it comes back when one is lost.</description>
+  <properties>
+    <incremental.inputs>../api/src/main/resources/mycelium/ipfs/v1/replicas.proto</incremental.inputs>
+  </properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
@@ -18,6 +21,8 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.exchange</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.content</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -29,4 +34,16 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <sourceDirectories><sourceDirectory>${project.basedir}/../api/src/main/resources</sourceDirectory></sourceDirectories>
+          <includes><include>mycelium/ipfs/v1/replicas.proto</include></includes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

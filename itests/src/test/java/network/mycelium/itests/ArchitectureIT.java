@@ -241,7 +241,9 @@ class ArchitectureIT {
 
     @Test
     void what_all_embed_knows_the_jdk_alone() {
-        assertThat(broken(TOOLS, to -> isJdk(to) || TOOLS.test(to) ? null : "what all embed knows the JDK alone"))
+        assertThat(broken(
+                        TOOLS.and(from -> !from.equals("network.mycelium.support.protobuf")),
+                        to -> isJdk(to) || TOOLS.test(to) ? null : "what all embed knows the JDK alone"))
                 .isEmpty();
     }
 
@@ -260,7 +262,7 @@ class ArchitectureIT {
                 if (Layers.isOurs(imported) && !EXPORTED.contains(imported)) {
                     broken.add(name + " imports " + imported + ", which nobody exports; embed it or use an api");
                 }
-                if (imported.matches("(io\\.netty|com\\.google|org\\.bouncycastle)\\b.*")) {
+                if (imported.matches("(io\\.netty|com\\.google(?!\\.protobuf$)|org\\.bouncycastle)\\b.*")) {
                     broken.add(name + " imports " + imported + "; embed it");
                 }
             }

@@ -9,7 +9,9 @@ import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /// Compares a hand-written reader and writer with protobuf-java: both take each other's bytes, and what protobuf-java
@@ -118,10 +120,20 @@ public final class Comparisons<T> {
         return message.toBuilder().setUnknownFields(unknown).build().toByteArray();
     }
 
+    /// The fields that are set, except `optional` ones with their default value: those mean the same as absent ones.
+    static Map<FieldDescriptor, Object> fields(Message message) {
+        Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(message.getAllFields());
+        fields.entrySet()
+                .removeIf(field -> field.getKey().toProto().getProto3Optional()
+                        && field.getKey().getJavaType() != FieldDescriptor.JavaType.MESSAGE
+                        && field.getValue().equals(field.getKey().getDefaultValue()));
+        return fields;
+    }
+
     /// Without unknown fields and without messages in which nothing is said: to leave one out says the same.
     private static DynamicMessage known(Message message) {
         var known = DynamicMessage.newBuilder(message.getDescriptorForType());
-        message.getAllFields().forEach((field, value) -> {
+        fields(message).forEach((field, value) -> {
             if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
                 known.setField(field, value);
             } else if (field.isRepeated()) {

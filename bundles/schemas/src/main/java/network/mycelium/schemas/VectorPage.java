@@ -119,7 +119,7 @@ public final class VectorPage {
                             message.getDescriptorForType().getName(),
                             message.getUnknownFields().asMap().keySet()));
         }
-        message.getAllFields().forEach((field, value) -> {
+        Comparisons.fields(message).forEach((field, value) -> {
             for (Object each : value instanceof List<?> list ? list : List.of(value)) {
                 out.append(indent).append(field.getName()).append(':');
                 if (each instanceof Message inner) {

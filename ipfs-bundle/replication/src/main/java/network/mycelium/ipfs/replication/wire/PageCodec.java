@@ -101,8 +101,11 @@ public final class PageCodec {
         return new Page(number, sequence, wanted, held, space, unpins);
     }
 
-    static long bounded(ProtoReader in, long most) {
-        long value = in.varint();
+    private static long bounded(ProtoReader in, long most) {
+        return bounded(in.varint(), most);
+    }
+
+    static long bounded(long value, long most) {
         if (value < 0 || value > most) {
             throw new IllegalArgumentException(
                     "A number is %s, at most %d".formatted(Long.toUnsignedString(value), most));
@@ -110,11 +113,11 @@ public final class PageCodec {
         return value;
     }
 
-    static Cid cid(ProtoReader in) {
-        if (in.length() > MAX_CID) {
-            throw new IllegalArgumentException("A CID has %d bytes, at most %d".formatted(in.length(), MAX_CID));
+    static Cid cid(byte[] bytes) {
+        if (bytes.length > MAX_CID) {
+            throw new IllegalArgumentException("A CID has %d bytes, at most %d".formatted(bytes.length, MAX_CID));
         }
-        return Cid.parse(in.bytes());
+        return Cid.parse(bytes);
     }
 
     private static void wanted(ProtoReader in, Map<Cid, Wanted> into) {
@@ -125,7 +128,7 @@ public final class PageCodec {
         List<Origin> inherited = new ArrayList<>();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
-                case 1 -> root = cid(in);
+                case 1 -> root = cid(in.bytes());
                 case 2 -> storage = CLASSES.get((int) bounded(in, CLASSES.size() - 1));
                 case 3 -> bytes = bounded(in, Long.MAX_VALUE);
                 case 4 -> since = bounded(in, Long.MAX_VALUE);
@@ -157,7 +160,7 @@ public final class PageCodec {
         Origin origin = null;
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
-                case 1 -> root = in.length() == 0 ? Optional.empty() : Optional.of(cid(in));
+                case 1 -> root = in.length() == 0 ? Optional.empty() : Optional.of(cid(in.bytes()));
                 case 2 -> origin = origin(in.message());
                 default -> {}
             }
@@ -174,7 +177,7 @@ public final class PageCodec {
         boolean pinned = false;
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
-                case 1 -> root = cid(in);
+                case 1 -> root = cid(in.bytes());
                 case 2 -> demand = (int) bounded(in, Demand.MAX_LEVEL);
                 case 3 -> pinned = in.varint() != 0;
                 default -> {}

@@ -1,13 +1,16 @@
 package network.mycelium.spores.provider.client;
 
+import com.google.protobuf.UnsafeByteOperations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Event;
+import network.mycelium.spores.KeyValue;
+import network.mycelium.spores.Range;
 import network.mycelium.spores.core.raft.MemberProgress;
-import network.mycelium.spores.core.store.KeyCodec;
 import network.mycelium.spores.core.store.StoreCodec;
 import network.mycelium.spores.core.wire.Fields;
 import network.mycelium.spores.provider.client.Answer.Changed;
@@ -23,172 +26,240 @@ import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
 import network.mycelium.spores.provider.client.Request.Submit;
 import network.mycelium.spores.provider.client.Request.Transfer;
+import network.mycelium.spores.provider.proto.CoordinationProto;
+import network.mycelium.spores.provider.proto.CoordinationProto.Cause;
+import network.mycelium.spores.provider.proto.StoreProto;
+import network.mycelium.support.protobuf.StrictParser;
 
-/// Requests and answers as bytes: `coordination.proto`. What reads throws an IllegalArgumentException if the
-/// bytes are something else.
+/// Maps requests and responses to the generated messages of `coordination.proto`. The decoders throw an
+/// IllegalArgumentException for an invalid message.
+///
+/// Commands and results bypass the generated classes. They have the format of the Raft log and of snapshots, which
+/// only [StoreCodec] reads and writes.
 final class Messages {
-    private Messages() {}
+    private static final int COMMAND = CoordinationProto.Request.COMMAND_FIELD_NUMBER;
+    private static final int RESULT = CoordinationProto.Answer.RESULT_FIELD_NUMBER;
 
-    private static long bit(boolean value) {
-        return value ? 1 : 0;
-    }
+    private static final StrictParser<CoordinationProto.Request> REQUESTS =
+            new StrictParser<>(CoordinationProto.Request.getDescriptor(), CoordinationProto.Request.parser());
+    private static final StrictParser<CoordinationProto.Answer> ANSWERS =
+            new StrictParser<>(CoordinationProto.Answer.getDescriptor(), CoordinationProto.Answer.parser());
+
+    private Messages() {}
 
     // Requests.
 
     static byte[] encode(Request request) {
-        var out = new ProtoWriter();
-        ProtoWriter message = switch (request) {
-            case Submit submit -> out.bytes(1, StoreCodec.encode(submit.command()));
+        var out = CoordinationProto.Request.newBuilder();
+        switch (request) {
+            case Submit submit -> {
+                return wrap(COMMAND, StoreCodec.encode(submit.command()));
+            }
             case Read read ->
-                out.message(
-                        2,
-                        new ProtoWriter()
-                                .message(1, KeyCodec.encode(read.range()))
-                                .varint(2, read.limit())
-                                .varint(3, bit(read.stale())));
+                out.setRead(CoordinationProto.Read.newBuilder()
+                        .setRange(message(read.range()))
+                        .setLimit(read.limit())
+                        .setStale(read.stale()));
             case Poll poll ->
-                out.message(
-                        3,
-                        new ProtoWriter()
-                                .message(1, KeyCodec.encode(poll.range()))
-                                .varint(2, poll.after())
-                                .varint(3, poll.millis()));
-            case Inspect inspect -> out.message(4, new ProtoWriter().varint(1, bit(inspect.ofLeader())));
-            case Transfer transfer -> out.message(5, new ProtoWriter().text(1, transfer.to()));
-        };
-        return message.toBytes();
+                out.setPoll(CoordinationProto.Poll.newBuilder()
+                        .setRange(message(poll.range()))
+                        .setAfter(poll.after())
+                        .setMillis(poll.millis()));
+            case Inspect inspect ->
+                out.setInspect(CoordinationProto.Inspect.newBuilder().setOfLeader(inspect.ofLeader()));
+            case Transfer transfer ->
+                out.setTransfer(CoordinationProto.Transfer.newBuilder().setTo(transfer.to()));
+        }
+        return out.build().toByteArray();
     }
 
     static Request request(byte[] bytes) {
-        var in = new Fields(bytes);
-        int kind = in.only("a request", 1, 5);
-        var body = new Fields(in.bytes(kind));
-        return switch (kind) {
-            case 1 -> new Submit(StoreCodec.decodeCommand(in.bytes(1)));
-            case 2 -> new Read(KeyCodec.range(body.bytes(1)), (int) body.number(2), body.flag(3));
-            case 3 -> new Poll(KeyCodec.range(body.bytes(1)), body.number(2), (int) body.number(3));
-            case 4 -> new Inspect(body.flag(1));
-            default -> new Transfer(body.text(1));
+        var fields = new Fields(bytes);
+        if (fields.only("a request", COMMAND, CoordinationProto.Request.TRANSFER_FIELD_NUMBER) == COMMAND) {
+            return new Submit(StoreCodec.decodeCommand(fields.bytes(COMMAND)));
+        }
+        var in = REQUESTS.parse(bytes);
+        return switch (in.getKindCase()) {
+            case READ -> {
+                var read = in.getRead();
+                yield new Read(range(read.getRange()), read.getLimit(), read.getStale());
+            }
+            case POLL -> {
+                var poll = in.getPoll();
+                yield new Poll(range(poll.getRange()), poll.getAfter(), poll.getMillis());
+            }
+            case INSPECT -> new Inspect(in.getInspect().getOfLeader());
+            case TRANSFER -> new Transfer(in.getTransfer().getTo());
+            case COMMAND, KIND_NOT_SET -> throw new IllegalArgumentException("the request has no known kind");
         };
     }
 
-    // Answers.
+    private static byte[] wrap(int field, byte[] message) {
+        return new ProtoWriter().bytes(field, message).toBytes();
+    }
+
+    private static StoreProto.Range message(Range range) {
+        return StoreProto.Range.newBuilder()
+                .setFrom(range.from())
+                .setTo(range.to())
+                .build();
+    }
+
+    private static Range range(StoreProto.Range in) {
+        return new Range(in.getFrom(), in.getTo());
+    }
+
+    // Responses.
 
     static byte[] encode(Answer answer) {
-        var out = new ProtoWriter();
-        ProtoWriter message = switch (answer) {
-            case Changed changed -> out.bytes(1, StoreCodec.encode(changed.result()));
-            case Found found -> out.message(2, encode(found.view()));
-            case Changes changes -> {
-                var body = new ProtoWriter();
-                changes.events().forEach(event -> body.message(1, encode(event)));
-                yield out.message(3, body.varint(2, changes.revision()).varint(3, bit(changes.compacted())));
+        var out = CoordinationProto.Answer.newBuilder();
+        switch (answer) {
+            case Changed changed -> {
+                return wrap(RESULT, StoreCodec.encode(changed.result()));
             }
-            case Inspected inspected -> out.message(4, encode(inspected.state()));
+            case Found found -> out.setView(message(found.view()));
+            case Changes changes -> out.setChanges(message(changes));
+            case Inspected inspected -> out.setState(message(inspected.state()));
             case Elsewhere elsewhere ->
-                out.message(
-                        5,
-                        new ProtoWriter()
-                                .text(1, elsewhere.leader())
-                                .text(2, elsewhere.why())
-                                .varint(3, bit(elsewhere.nothingDone())));
+                out.setElsewhere(CoordinationProto.Elsewhere.newBuilder()
+                        .setLeader(elsewhere.leader())
+                        .setWhy(elsewhere.why())
+                        .setNothingDone(elsewhere.nothingDone()));
             case Refusal refusal ->
-                out.message(
-                        6,
-                        new ProtoWriter()
-                                .varint(1, bit(refusal.kind() == Kind.DENIED))
-                                .text(2, refusal.message()));
-        };
-        return message.toBytes();
+                out.setRefusal(CoordinationProto.Refusal.newBuilder()
+                        .setCause(refusal.kind() == Kind.DENIED ? Cause.DENIED : Cause.MALFORMED)
+                        .setMessage(refusal.message()));
+        }
+        return out.build().toByteArray();
     }
 
-    private static ProtoWriter encode(GroupState state) {
-        ProtoWriter out = new ProtoWriter().text(1, state.leader());
-        state.voters().forEach(voter -> out.text(2, voter));
-        state.learners().forEach(learner -> out.text(3, learner));
-        out.varint(4, state.term())
-                .varint(5, state.revision())
-                .varint(6, state.bytes())
-                .varint(7, state.limit());
+    private static CoordinationProto.View message(View view) {
+        var out = CoordinationProto.View.newBuilder();
+        view.keys().forEach(key -> out.addKeys(message(key)));
+        return out.setRevision(view.revision())
+                .setMore(view.more())
+                .setAgePlusOne(view.age().map(age -> age.toMillis() + 1).orElse(0L))
+                .build();
+    }
+
+    private static CoordinationProto.Changes message(Changes changes) {
+        var out = CoordinationProto.Changes.newBuilder();
+        for (Event event : changes.events()) {
+            var changed = CoordinationProto.Event.newBuilder()
+                    .setRevision(event.revision())
+                    .setKey(event.key());
+            event.value().ifPresent(value -> changed.setValue(message(value)));
+            out.addEvents(changed);
+        }
+        return out.setRevision(changes.revision())
+                .setCompacted(changes.compacted())
+                .build();
+    }
+
+    private static StoreProto.KeyValue message(KeyValue key) {
+        return StoreProto.KeyValue.newBuilder()
+                .setKey(key.key())
+                // No copy: the message is serialised at once, and a response can have megabytes of values.
+                .setValue(UnsafeByteOperations.unsafeWrap(key.value()))
+                .setCreated(key.created())
+                .setModified(key.modified())
+                .setSession(key.session())
+                .build();
+    }
+
+    private static CoordinationProto.GroupState message(GroupState state) {
+        var out = CoordinationProto.GroupState.newBuilder();
         for (MemberState member : state.members()) {
             MemberProgress progress = member.progress();
-            out.message(
-                    8,
-                    new ProtoWriter()
-                            .text(1, progress.member())
-                            .varint(2, progress.index())
-                            .varint(3, progress.silentMillis())
-                            .varint(4, progress.stalledMillis())
-                            .varint(5, bit(progress.outdated()))
-                            .varint(6, bit(member.cloned())));
+            out.addMembers(CoordinationProto.MemberState.newBuilder()
+                    .setName(progress.member())
+                    .setIndex(progress.index())
+                    .setSilentMillis(progress.silentMillis())
+                    .setStalledMillis(progress.stalledMillis())
+                    .setOutdated(progress.outdated())
+                    .setCloned(member.cloned()));
         }
-        return out.varint(9, state.time());
-    }
-
-    private static MemberState member(byte[] bytes) {
-        var in = new Fields(bytes);
-        return new MemberState(
-                new MemberProgress(in.text(1), in.number(2), in.number(3), in.number(4), in.flag(5)), in.flag(6));
-    }
-
-    private static ProtoWriter encode(View view) {
-        var out = new ProtoWriter();
-        view.keys().forEach(key -> out.message(1, KeyCodec.encode(key)));
-        return out.varint(2, view.revision())
-                .varint(3, bit(view.more()))
-                .varint(4, view.age().map(age -> age.toMillis() + 1).orElse(0L));
-    }
-
-    private static ProtoWriter encode(Event event) {
-        ProtoWriter out = new ProtoWriter().varint(1, event.revision()).text(2, event.key());
-        event.value().ifPresent(value -> out.message(3, KeyCodec.encode(value)));
-        return out;
+        return out.setLeader(state.leader())
+                .addAllVoters(state.voters())
+                .addAllLearners(state.learners())
+                .setTerm(state.term())
+                .setRevision(state.revision())
+                .setBytes(state.bytes())
+                .setLimit(state.limit())
+                .setTime(state.time())
+                .build();
     }
 
     static Answer answer(byte[] bytes) {
-        var in = new Fields(bytes);
-        int kind = in.only("an answer", 1, 6);
-        var body = new Fields(in.bytes(kind));
-        return switch (kind) {
-            case 1 -> new Changed(StoreCodec.decodeResult(in.bytes(1)));
-            case 2 -> new Found(view(body));
-            case 3 -> new Changes(body.all(1, Messages::event), body.number(2), body.flag(3));
-            case 4 ->
-                new Inspected(new GroupState(
-                        body.text(1),
-                        body.texts(2),
-                        body.texts(3),
-                        body.number(4),
-                        body.number(5),
-                        body.number(6),
-                        body.number(7),
-                        body.all(8, Messages::member),
-                        body.number(9)));
-            case 5 -> new Elsewhere(body.text(1), body.text(2), body.flag(3));
-            default -> new Refusal(refused(body.number(1)), body.text(2));
+        var fields = new Fields(bytes);
+        if (fields.only("a response", RESULT, CoordinationProto.Answer.REFUSAL_FIELD_NUMBER) == RESULT) {
+            return new Changed(StoreCodec.decodeResult(fields.bytes(RESULT)));
+        }
+        var in = ANSWERS.parse(bytes);
+        return switch (in.getKindCase()) {
+            case VIEW -> new Found(view(in.getView()));
+            case CHANGES -> changes(in.getChanges());
+            case STATE -> new Inspected(state(in.getState()));
+            case ELSEWHERE -> {
+                var elsewhere = in.getElsewhere();
+                yield new Elsewhere(elsewhere.getLeader(), elsewhere.getWhy(), elsewhere.getNothingDone());
+            }
+            case REFUSAL -> new Refusal(kind(in.getRefusal()), in.getRefusal().getMessage());
+            case RESULT, KIND_NOT_SET -> throw new IllegalArgumentException("the response has no known kind");
         };
     }
 
-    private static Kind refused(long cause) {
-        return switch ((int) cause) {
-            case 0 -> Kind.INVALID;
-            case 1 -> Kind.DENIED;
-            default -> throw new IllegalArgumentException("a refusal has the unknown cause " + cause);
-        };
-    }
-
-    private static View view(Fields in) {
-        long age = in.positive(4);
+    private static View view(CoordinationProto.View in) {
+        long age = in.getAgePlusOne();
+        if (age < 0) {
+            throw new IllegalArgumentException("the age of a view is out of range");
+        }
         return new View(
-                in.all(1, KeyCodec::key),
-                in.number(2),
-                in.flag(3),
+                in.getKeysList().stream().map(Messages::key).toList(),
+                in.getRevision(),
+                in.getMore(),
                 age == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(age - 1)));
     }
 
-    private static Event event(byte[] bytes) {
-        var in = new Fields(bytes);
+    private static Changes changes(CoordinationProto.Changes in) {
+        return new Changes(in.getEventsList().stream().map(Messages::event).toList(), in.getRevision(), in.getCompacted());
+    }
+
+    private static Event event(CoordinationProto.Event in) {
         return new Event(
-                in.number(1), in.text(2), in.has(3) ? Optional.of(KeyCodec.key(in.bytes(3))) : Optional.empty());
+                in.getRevision(), in.getKey(), in.hasValue() ? Optional.of(key(in.getValue())) : Optional.empty());
+    }
+
+    private static KeyValue key(StoreProto.KeyValue in) {
+        return new KeyValue(
+                in.getKey(), in.getValue().toByteArray(), in.getCreated(), in.getModified(), in.getSession());
+    }
+
+    private static GroupState state(CoordinationProto.GroupState in) {
+        return new GroupState(
+                in.getLeader(),
+                List.copyOf(in.getVotersList()),
+                List.copyOf(in.getLearnersList()),
+                in.getTerm(),
+                in.getRevision(),
+                in.getBytes(),
+                in.getLimit(),
+                in.getMembersList().stream().map(Messages::member).toList(),
+                in.getTime());
+    }
+
+    private static MemberState member(CoordinationProto.MemberState in) {
+        var progress = new MemberProgress(
+                in.getName(), in.getIndex(), in.getSilentMillis(), in.getStalledMillis(), in.getOutdated());
+        return new MemberState(progress, in.getCloned());
+    }
+
+    private static Kind kind(CoordinationProto.Refusal in) {
+        return switch (in.getCause()) {
+            case MALFORMED -> Kind.INVALID;
+            case DENIED -> Kind.DENIED;
+            case UNRECOGNIZED ->
+                throw new IllegalArgumentException("a refusal has the unknown cause " + in.getCauseValue());
+        };
     }
 }

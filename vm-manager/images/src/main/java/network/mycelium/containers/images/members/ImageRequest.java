@@ -1,52 +1,45 @@
 package network.mycelium.containers.images.members;
 
+import com.google.protobuf.ByteString;
 import java.util.HexFormat;
 import java.util.Optional;
 import network.mycelium.containers.images.model.Digest;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.containers.images.proto.ImagesProto;
+import network.mycelium.support.protobuf.StrictParser;
 
-/// What one member asks another; see `images.proto`.
+/// A request for an image name or a blob: `images.proto`.
 ///
-/// @param reference empty if a blob is asked for
+/// @param reference empty if a blob is requested
 record ImageRequest(String reference, Optional<Digest> blob, long offset) {
     static final int MAX_SIZE = 1024;
+    private static final StrictParser<ImagesProto.ImageRequest> PARSER =
+            new StrictParser<>(ImagesProto.ImageRequest.getDescriptor(), ImagesProto.ImageRequest.parser());
 
-    /// @throws IllegalArgumentException if it is none
+    /// @throws IllegalArgumentException if the message is invalid
     static ImageRequest read(byte[] message) {
-        String reference = "";
-        Optional<Digest> blob = Optional.empty();
-        long offset = 0;
-        var in = new ProtoReader(message);
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> reference = in.utf8();
-                case 2 -> blob = digest(in);
-                case 3 -> offset = in.varint();
-                default -> {}
-            }
+        var request = PARSER.parse(message);
+        if (request.getOffset() < 0) {
+            throw new IllegalArgumentException("The requested offset exceeds the largest blob size");
         }
-        if (offset < 0) {
-            throw new IllegalArgumentException("A blob is asked for from beyond its end");
-        }
-        return new ImageRequest(reference, blob, offset);
+        return new ImageRequest(request.getReference(), digest(request.getSha256()), request.getOffset());
     }
 
-    static Optional<Digest> digest(ProtoReader in) {
-        return in.length() == 0
+    static Optional<Digest> digest(ByteString sha256) {
+        return sha256.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Digest(HexFormat.of().formatHex(in.bytes())));
+                : Optional.of(new Digest(HexFormat.of().formatHex(sha256.toByteArray())));
     }
 
-    static byte[] bytes(Optional<Digest> digest) {
-        return HexFormat.of().parseHex(digest.map(Digest::hex).orElse(""));
+    static ByteString bytes(Optional<Digest> digest) {
+        return ByteString.fromHex(digest.map(Digest::hex).orElse(""));
     }
 
     byte[] write() {
-        return new ProtoWriter()
-                .text(1, reference)
-                .bytes(2, bytes(blob))
-                .varint(3, offset)
-                .toBytes();
+        return ImagesProto.ImageRequest.newBuilder()
+                .setReference(reference)
+                .setSha256(bytes(blob))
+                .setOffset(offset)
+                .build()
+                .toByteArray();
     }
 }
