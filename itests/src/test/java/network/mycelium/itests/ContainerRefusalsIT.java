@@ -130,13 +130,13 @@ class ContainerRefusalsIT {
                 new TarMaker().file("../../../etc/passwd", "x").bytes(),
                 "where a link leads out of the layer",
                 new TarMaker().symlink("up", "../../..").file("up/passwd", "x").bytes(),
-                "which is no file of it",
+                "which is not one of its files",
                 new TarMaker().link("shadow", "/etc/shadow").bytes(),
                 "Devices are given to containers",
                 new TarMaker().device("disk").bytes(),
-                "which is no file.",
+                "which is not a file.",
                 new TarMaker().file("a/.wh...", "").bytes(),
-                "no honest one",
+                "exceeds the limit for its compressed size",
                 bomb(),
                 "says that its layer unpacks to",
                 new TarMaker().file("a", "x").bytes());
@@ -167,7 +167,7 @@ class ContainerRefusalsIT {
         Map<String, String> images = Map.of(
                 "is for linux/s390x, not for",
                 layout.image("s390x", layer, LayoutMaker.digest(layer)),
-                "not what its digest says",
+                "does not match its digest",
                 layout.itself());
         for (Map.Entry<String, String> each : images.entrySet()) {
             assertTold(network.container("import", layout.of(each.getValue()).toString(), "hostile"), each.getKey());

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Messages by chance, of any type. One thread at a time; the same seed gives the same messages.
+/// Generates random messages of any type. Not thread-safe. The same seed gives the same messages.
 public final class RandomMessages {
     private static final int MANY = 4;
 

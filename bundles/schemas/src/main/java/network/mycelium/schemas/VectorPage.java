@@ -66,12 +66,12 @@ public final class VectorPage {
         if (Boolean.getBoolean("vectors.record")) {
             Files.writeString(file, right);
         } else if (!right.equals(found)) {
-            throw new AssertionError("%s differs from what the code writes; -Dvectors.record=true writes it anew:\n%s"
+            throw new AssertionError("%s differs from what the code writes; -Dvectors.record=true updates it:\n%s"
                     .formatted(page, firstDifference(found, right)));
         }
     }
 
-    /// Where a page is: in the checkout above the working folder.
+    /// The path of a page, in the checkout that contains the working directory.
     public static Path file(String page) {
         for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
             Path file = at.resolve("docs/protocols").resolve(page);

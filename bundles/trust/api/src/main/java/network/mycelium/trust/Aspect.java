@@ -1,6 +1,6 @@
 package network.mycelium.trust;
 
-/// What can be judged of somebody, and how much it counts in his [Standing].
+/// A rated aspect of a subject, and its weight in the [Standing].
 public enum Aspect {
     /// Is there, and does what it took on.
     RELIABILITY(0.4),

@@ -6,7 +6,7 @@ import java.util.Map;
 ///
 /// @param score begins at 0.5, and moves with each evidence: it orders, and proves nothing
 /// @param terms for each aspect the expected share of what goes well, by the evidence of the last months
-/// @param lowerBound what the weighted terms are at least, with 95 % confidence, and never more than that of who
-///     admitted him. Whatever gives power reads this: it is low for whom nobody knows yet
+/// @param lowerBound the minimum of the weighted terms at 95 % confidence, capped by the sponsor's lower bound. Use it
+///     to grant privileges, because it is low for an unknown subject
 /// @param evidence how many pieces of it there are
 public record Standing(double score, Map<Aspect, Double> terms, double lowerBound, int evidence) {}

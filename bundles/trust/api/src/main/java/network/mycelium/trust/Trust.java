@@ -4,8 +4,8 @@ import java.util.List;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// What this node thinks of others, by what it saw itself. Another node may think otherwise, so nothing that all must
-/// decide alike may read it. A service; safe from any thread; calls may wait for the disk.
+/// This node's trust in others, based on its own observations. Scores differ between nodes, so a decision that all
+/// nodes must agree on cannot use them. A thread-safe service; calls may block on the disk.
 @ProviderType
 public interface Trust {
     /// @param subject a node, or a publisher by the peer id that its key would have

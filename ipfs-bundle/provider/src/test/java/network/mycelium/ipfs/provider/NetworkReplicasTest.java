@@ -82,7 +82,7 @@ class NetworkReplicasTest {
                             new Replicas.Replica("(network)", "limited", reason + "; class standard, pinned by ann"));
             assertThatThrownBy(() -> replicas.keep(file, "critical", true, Duration.ofMillis(1)))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("1 of 4 replicas are there");
+                    .hasMessageContaining("1 of 4 replicas exist");
             assertThatThrownBy(() -> replicas.await(file, Duration.ofHours(1)))
                     .as("nobody is waited for in vain")
                     .isInstanceOf(IOException.class)

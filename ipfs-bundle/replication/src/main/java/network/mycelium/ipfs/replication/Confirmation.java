@@ -24,7 +24,7 @@ import network.mycelium.ipfs.replication.wire.Request;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Waits until what a [Consistency] promises is so. Safe from any thread.
+/// Waits until a [Consistency] level is reached. Thread-safe.
 final class Confirmation {
     private static final Logger LOG = System.getLogger(Confirmation.class.getName());
     private static final Duration STEP = Duration.ofMillis(500);
@@ -50,17 +50,17 @@ final class Confirmation {
     void await(Cid root, Consistency level, Duration patience, BooleanSupplier introduced) throws IOException {
         long until = System.nanoTime() + patience.toNanos();
         try {
-            await(until, introduced, () -> "this node has not started to speak with others");
+            await(until, introduced, () -> "this node has not synced with other members yet");
             gossip.publish();
             if (level == Consistency.CAUSAL) {
                 Set<PeerId> told = ConcurrentHashMap.newKeySet();
-                await(until, () -> tell(root, told, until), () -> "these have not heard of it: " + others(told));
+                await(until, () -> tell(root, told, until), () -> "these members have not confirmed it: " + others(told));
             } else if (level == Consistency.STRONG) {
                 await(until, () -> shortage(root) <= 0, () -> missing(root));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("Interrupted while others were to confirm " + root);
+            throw new InterruptedIOException("Interrupted while waiting for members to confirm " + root);
         }
     }
 
@@ -87,7 +87,7 @@ final class Confirmation {
     private void await(long until, BooleanSupplier done, Reason reason) throws IOException, InterruptedException {
         for (long count = signal.count(); !done.getAsBoolean(); count = signal.count()) {
             if (System.nanoTime() - until >= 0) {
-                throw new IOException("It is kept here and looked after, but not confirmed in time: " + reason.text());
+                throw new IOException("The content is stored here and replication continues, but it was not confirmed in time: " + reason.text());
             }
             signal.await(count, STEP);
         }
@@ -115,7 +115,7 @@ final class Confirmation {
                     gossip.ask(peer, new Request.Tell(pages));
                     told.add(peer);
                 } catch (IOException e) {
-                    LOG.log(Level.DEBUG, "{0} was not told: {1}", peer, e.getMessage());
+                    LOG.log(Level.DEBUG, "{0} was not notified: {1}", peer, e.getMessage());
                 }
             }));
         }
@@ -147,7 +147,7 @@ final class Confirmation {
         Map<Boolean, Long> able = storageMembers.candidates().stream()
                 .collect(Collectors.partitioningBy(
                         member -> member.trust() >= root.storage().trust(), Collectors.counting()));
-        return "%d of %d replicas are there; %d members that live and keep replicas are trusted enough for %s, %d are not"
+        return "%d of %d replicas exist; %d live storage members are trusted enough for %s, %d are not"
                 .formatted(
                         trusted(root),
                         root.storage().replicas(),

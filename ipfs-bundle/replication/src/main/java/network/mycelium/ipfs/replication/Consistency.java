@@ -5,9 +5,9 @@ package network.mycelium.ipfs.replication;
 public enum Consistency {
     /// The content is on this node's disk. Others hear of it within seconds.
     EVENTUAL,
-    /// It is also on this node's list, on the disk: whoever looks here finds it, after a restart too.
+    /// The pin is also in this node's list on disk, so it survives a restart.
     SESSION,
-    /// Each member that lives and keeps replicas has it on its list: whoever acts later, anywhere, finds it there.
+    /// Every live storage member has the pin in its list, so any later operation sees it.
     CAUSAL,
     /// As many nodes as its class asks for have signed that they keep all of it.
     STRONG

@@ -112,29 +112,29 @@ final class Explainer {
         }
         PlacementRule rule = surroundings.rule(root.cid());
         if (held == null) {
-            return "chosen, and has not fetched all yet";
+            return "selected, and still downloading";
         }
         if (held.pinned()) {
-            return "pinned there by a user" + (rule.allows(peer) ? "" : ", though the network wants none there");
+            return "pinned there by a user" + (rule.allows(peer) ? "" : ", although a placement rule excludes the node");
         }
         if (root.wanted().isEmpty()) {
-            return "nobody wants it to be kept any more: it will go";
+            return "no longer pinned: the replica will be removed";
         }
         if (!rule.allows(peer)) {
-            return "the network wants none there: it goes when another node has proved its own";
+            return "excluded by a placement rule: removed when another node has proved its replica";
         }
         if (rule.on().contains(peer)) {
-            return "the network decided so";
+            return "required by a placement rule";
         }
         if (member.trust() < root.storage().trust()) {
-            return "trusted less than %s content asks for (%.1f): it goes when better places have it"
+            return "trusted less than %s content requires (%.1f): removed when trusted nodes have replicas"
                     .formatted(root.storage().text(), root.storage().trust());
         }
         return placement.places().contains(peer)
-                ? "number %d of %d places"
+                ? "rank %d of %d replicas"
                         .formatted(
                                 placement.places().indexOf(peer) + 1,
                                 placement.places().size())
-                : "one more than needed: it goes when others have proved theirs";
+                : "surplus replica: removed when other nodes have proved theirs";
     }
 }

@@ -42,7 +42,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 import network.mycelium.storage.Log;
 
-/// Keeps content on as many nodes of the network as it should be on. Safe from any thread.
+/// Maintains the required number of replicas of pinned content. Thread-safe.
 ///
 /// Each member signs which roots it wants to be kept and which it keeps; all members have all of that. For each root
 /// the first of the living members in its rendezvous order is the steward: it asks others to fetch what is missing,
@@ -56,7 +56,7 @@ public final class Replication implements AutoCloseable {
     /// @param layout which nodes are preferred
     /// @param threat how threatened the network is at least
     /// @param tick between two looks at everything
-    /// @param load of this node's processors, from 0 to 1
+    /// @param load this node's CPU load, from 0 to 1
     /// @param pins the class of what users of this node pin; if it has none, others keep only what [#keep] is told
     public record Settings(
             long quota,
@@ -180,7 +180,7 @@ public final class Replication implements AutoCloseable {
                 return;
             } catch (RuntimeException e) {
                 // One round that fails must not end all others.
-                LOG.log(Level.ERROR, "Replicas could not be looked after", e);
+                LOG.log(Level.ERROR, "Replica reconciliation failed", e);
             }
         }
     }
@@ -215,7 +215,7 @@ public final class Replication implements AutoCloseable {
                 introduced = true;
                 signal.raise();
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "The list of replicas was not compared with {0}: {1}", with, e.getMessage());
+                LOG.log(Level.DEBUG, "Syncing the replica list with {0} failed: {1}", with, e.getMessage());
             }
         });
     }
@@ -258,7 +258,7 @@ public final class Replication implements AutoCloseable {
                     controller.answered(peer, roots.get(i), outcomes.get(i));
                 }
             } catch (IOException e) {
-                LOG.log(Level.INFO, "{0} was not asked about {1} replicas: {2}", peer, roots.size(), e.getMessage());
+                LOG.log(Level.INFO, "The request to {0} about {1} replicas failed: {2}", peer, roots.size(), e.getMessage());
             } finally {
                 asking.remove(peer);
             }
@@ -267,7 +267,7 @@ public final class Replication implements AutoCloseable {
 
     /// Has the network keep a root that is pinned here.
     ///
-    /// @param patience how long others are waited for
+    /// @param patience the timeout for responses from other members
     /// @throws IOException if it is not here, this node wants too much already, or others did not do what the level
     ///     asks for in time: the message says who. It is kept all the same then, and looked after
     public void keep(Cid root, StorageClass storage, Consistency level, Duration patience) throws IOException {

@@ -22,8 +22,8 @@ import network.mycelium.ipfs.replication.wire.Answer.Outcome;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Decides about the roots of which this node is the steward: the first of the living in their rendezvous order. Two
-/// that believe to be it at once cost a replica too many. No clock: time comes as ticks. Safe from any thread.
+/// Places the replicas of the roots whose steward is this node. The steward is the first live member in a root's
+/// rendezvous order. Two concurrent stewards cause one surplus replica. Time comes as ticks. Thread-safe.
 final class ReplicationController {
     /// Ticks for which a node is not asked again that had no room, or did not do what it took on.
     private static final int REFUSED = 10;
@@ -103,7 +103,7 @@ final class ReplicationController {
         return new Plan(keep, leave);
     }
 
-    /// Where the replicas of a root belong, whoever is its steward.
+    /// The placement of a root's replicas, which does not depend on the steward.
     synchronized Placement placement(Root root, Collection<Candidate> members, Threat threat) {
         List<PeerId> living = members.stream().map(Candidate::peer).toList();
         return placement(root, members, threat, holdings(root, living, new HashSet<>()));

@@ -18,7 +18,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 
-/// Answers other members, each as far as it may ask. Safe from any thread.
+/// Responds to the requests of other members, according to their access. Thread-safe.
 ///
 /// | access | may |
 /// |---|---|
@@ -40,7 +40,7 @@ record Responder(
         Rights rights = surroundings.rights(peer);
         boolean reads = request instanceof Request.Sum || request instanceof Request.Have;
         if (!rights.belongs() || rights.access().compareTo(Access.READ_ONLY) < 0 || !reads && !rights.takesPart()) {
-            throw new IllegalArgumentException("a member of access %s may not ask that"
+            throw new IllegalArgumentException("a member with %s access may not send this request"
                     .formatted(rights.access().text()));
         }
         gossip.heard(peer);

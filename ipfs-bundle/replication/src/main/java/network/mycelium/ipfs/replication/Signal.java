@@ -2,7 +2,7 @@ package network.mycelium.ipfs.replication;
 
 import java.time.Duration;
 
-/// Wakes those who wait for news. Safe from any thread.
+/// Wakes the threads that wait for a change. Thread-safe.
 final class Signal {
     private long raised;
 

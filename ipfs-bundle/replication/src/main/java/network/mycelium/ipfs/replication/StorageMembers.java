@@ -18,7 +18,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// The members that live and keep replicas. Safe from any thread.
+/// The live members that store replicas. Thread-safe.
 final class StorageMembers {
     /// Who may ask for replicas of a root: its steward, and those who would be it if others see fewer nodes living.
     private static final int STEWARDS = 3;

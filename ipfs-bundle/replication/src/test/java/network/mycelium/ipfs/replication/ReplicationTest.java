@@ -103,7 +103,7 @@ class ReplicationTest {
                         .replication
                         .keep(root, StorageClass.CRITICAL, Consistency.STRONG, Duration.ofMillis(10)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("3 of 4 replicas are there");
+                .hasMessageContaining("3 of 4 replicas exist");
     }
 
     @Test
@@ -146,7 +146,7 @@ class ReplicationTest {
                 .untilAsserted(() -> assertThat(owner.replication.why(root).places())
                         .filteredOn(place -> place.peer().equals(without.id()))
                         .extracting(Explanation.Place::why)
-                        .containsExactly("the network decided so"));
+                        .containsExactly("required by a placement rule"));
 
         nodes.rules.put(root, new PlacementRule(List.of(), List.of(), true, ""));
         await().atMost(LIMIT).until(() -> others.stream().noneMatch(node -> node.has(root)));

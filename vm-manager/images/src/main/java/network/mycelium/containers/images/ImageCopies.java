@@ -81,7 +81,7 @@ public final class ImageCopies {
             fetch(image, root, 1, faults);
             if (stored(image).isEmpty()) {
                 throw faults.isEmpty()
-                        ? new ImageFault("%s is no image that could run.".formatted(image.familiar()))
+                        ? new ImageFault("%s is not a runnable image.".formatted(image.familiar()))
                         : faults.getLast();
             }
         }

@@ -38,8 +38,8 @@ import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.images.trust.Signatures;
 import network.mycelium.containers.images.trust.Signer;
 
-/// The images of this node: found here, with members or in a registry, verified, and unpacked once for all containers.
-/// One object for a folder. Threading: any; calls block for disk and network, and an interrupt ends them.
+/// The images of this node. They come from the local store, members or a registry, and are verified and unpacked once
+/// for all containers. Use one instance per directory. Thread-safe; calls block and can be interrupted.
 public final class Images implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Images.class.getName());
     private static final int MAX_DEPTH = 3;
@@ -61,18 +61,18 @@ public final class Images implements AutoCloseable {
     /// @param home is made if need be; this process alone uses it
     /// @param quotaBytes of images as they came and unpacked, together
     /// @param others who are asked before any registry
-    /// @throws ImageFault if the folder cannot be used
+    /// @throws ImageFault if the directory is unusable
     public Images(Path home, long quotaBytes, ImageSource... others) throws ImageFault {
         this(ImageSettings.usual(home, quotaBytes), others);
     }
 
     /// @param others who are asked before any registry
-    /// @throws ImageFault if the folder cannot be used
+    /// @throws ImageFault if the directory is unusable
     public Images(ImageSettings settings, ImageSource... others) throws ImageFault {
         try {
             this.store = new ImageStore(settings.home(), settings.quotaBytes(), settings.rules());
         } catch (IOException e) {
-            throw fault("Images cannot be kept in " + settings.home(), e);
+            throw fault("Images cannot be stored in " + settings.home(), e);
         }
         this.registries = new Registries(settings.registries());
         List<Origin> known = Stream.of(others).<Origin>map(Members::new).toList();
@@ -198,7 +198,7 @@ public final class Images implements AutoCloseable {
         fetcher.fetch(reference, manifest.config());
         for (Descriptor layer : manifest.layers()) {
             if (!MediaTypes.isLayer(layer.mediaType())) {
-                throw new ImageFault("%s is no image that could run: it has a part of the kind %s."
+                throw new ImageFault("%s is not a runnable image: it has a part of type %s."
                         .formatted(reference.familiar(), layer.mediaType()));
             }
         }
@@ -208,7 +208,7 @@ public final class Images implements AutoCloseable {
                     "The image %s is for %s, not for %s.".formatted(reference.familiar(), config.platform(), platform));
         }
         if (config.layers().size() != manifest.layers().size()) {
-            throw new ImageFault("The image %s has %d layers, but its configuration tells of %d."
+            throw new ImageFault("The image %s has %d layers, but its configuration lists %d."
                     .formatted(
                             reference.familiar(),
                             manifest.layers().size(),
@@ -218,8 +218,8 @@ public final class Images implements AutoCloseable {
                 reference, at.digest(), config.platform(), config.config(), manifest.layers(), config.layers());
     }
 
-    /// Makes folders of an image's layers, which are fetched if they are not here; each is unpacked once, for all
-    /// images that have it. To be closed when the container is gone.
+    /// Unpacks an image's layers into directories, and downloads missing ones. Images share their common
+    /// layers. Close the result when the container is removed.
     ///
     /// @throws ImageFault if a layer cannot be had, does what no layer may, or there is no room
     public Unpacked unpack(Image image) throws ImageFault {
@@ -293,7 +293,7 @@ public final class Images implements AutoCloseable {
         return new Unpacked(layers, store.pin(digests));
     }
 
-    /// Takes an image from a file: an OCI layout as folder or archive, or what `docker save` writes.
+    /// Imports an OCI layout, as a directory or archive, or the output of `docker save`.
     ///
     /// @param name by which it is known from now on
     /// @throws ImageFault if there is none, it is damaged, or has nothing for this machine
@@ -331,7 +331,7 @@ public final class Images implements AutoCloseable {
     }
 
     private Descriptor described(Image image) throws IOException {
-        return store.described(image.reference()).orElseThrow(() -> new ImageFault("It is not here any more."));
+        return store.described(image.reference()).orElseThrow(() -> new ImageFault("The image is no longer on this node."));
     }
 
     /// What says what to do stays as it is; of the rest the reason is told.

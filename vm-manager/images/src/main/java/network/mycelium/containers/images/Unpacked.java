@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import network.mycelium.containers.images.store.Pin;
 
-/// Layers as folders, which stay while this is open. Threading: any.
+/// Unpacked layers, whose directories remain until this is closed. Thread-safe.
 public final class Unpacked implements AutoCloseable {
     private final List<Path> layers;
     private final Pin pin;

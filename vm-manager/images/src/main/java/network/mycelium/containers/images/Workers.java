@@ -76,7 +76,7 @@ final class Workers implements AutoCloseable {
         }
         try {
             if (!computing.awaitTermination(END.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.log(System.Logger.Level.WARNING, "A layer is still being unpacked, though it was told to end");
+                LOG.log(System.Logger.Level.WARNING, "A layer is still being unpacked after it was cancelled");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -74,7 +74,7 @@ class HostileImagesTest {
         String manifest = layout.image(architecture, layer, LayoutMaker.digest(layer));
         layout.put(LayoutMaker.digest(layer), new byte[layer.length]);
         Trees.delete(home.resolve("images"));
-        refused(manifest, "not what its digest says");
+        refused(manifest, "does not match its digest");
     }
 
     @Test
@@ -99,16 +99,16 @@ class HostileImagesTest {
     @Test
     void an_index_that_names_itself() throws IOException {
         // No digest can be within what it is the digest of, so one of both is a lie.
-        refused(layout.itself(), "not what its digest says");
+        refused(layout.itself(), "does not match its digest");
     }
 
     @Test
     void documents_that_are_too_much_or_two_things_at_once() throws IOException {
         for (Map.Entry<String, String> each : Map.of(
                         "{\"schemaVersion\":1,\"fsLayers\":[]}",
-                        "first format",
+                        "schema 1",
                         "{\"schemaVersion\":2,\"manifests\":[],\"layers\":[]}",
-                        "clearly",
+                        "ambiguous",
                         "[]",
                         "no JSON object",
                         "[".repeat(1000),

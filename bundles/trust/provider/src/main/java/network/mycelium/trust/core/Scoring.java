@@ -9,7 +9,7 @@ import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Outcome;
 import network.mycelium.trust.Standing;
 
-/// Scores somebody by what was seen of him; the head of the package says how.
+/// Scores a subject from its observations. The package comment has the formula.
 public final class Scoring {
     private static final double START = 0.5;
     /// Of the normal distribution: 95 % lie above.
@@ -38,7 +38,7 @@ public final class Scoring {
     }
 
     /// @param evidence in its order
-    /// @param sponsor the lower bound of who admitted him; 1 for whom nobody did
+    /// @param sponsor the lower bound of the member that admitted the subject, or 1 if there is none
     public Standing standing(List<Seen> evidence, double sponsor, Instant now) {
         double score = START;
         Map<Aspect, Tally> tallies = new EnumMap<>(Aspect.class);

@@ -19,7 +19,7 @@ public record Weights(double correct, double wrong, double absent, Duration good
                             .formatted(correct, wrong, absent));
         }
         if (!goodHalfLife.isPositive() || !badHalfLife.isPositive()) {
-            throw new IllegalArgumentException("a half-life is longer than nothing");
+            throw new IllegalArgumentException("the half-life must be positive");
         }
     }
 }

@@ -9,6 +9,6 @@
 /// lower bound  sum of the weighted terms - 1.645 standard deviations of it; at most the sponsor's
 /// ```
 ///
-/// Invariants: each value is from 0 to 1; evidence that something went well never lowers one, evidence that it did not
-/// never raises one; a newcomer's lower bound is below that of whoever proved himself.
+/// Invariants: each value is from 0 to 1; positive evidence never lowers a value, and negative evidence never raises
+/// one; a newcomer's lower bound is below that of a subject with a good record.
 package network.mycelium.trust.core;

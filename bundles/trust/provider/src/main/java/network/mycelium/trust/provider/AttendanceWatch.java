@@ -71,7 +71,7 @@ public final class AttendanceWatch {
                             judged.outcome() == Outcome.CORRECT ? "was there for an hour" : "went away"));
         } catch (RuntimeException e) {
             // A service that goes at this moment must not end the watch.
-            LOG.log(Level.WARNING, "who is there was not judged this time", e);
+            LOG.log(Level.WARNING, "The availability of members could not be recorded", e);
         }
     }
 

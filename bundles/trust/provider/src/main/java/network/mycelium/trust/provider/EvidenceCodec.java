@@ -50,7 +50,7 @@ final class EvidenceCodec {
             }
         }
         if (what.length() > Evidence.MAX_WORDS || time < 0) {
-            throw new IllegalArgumentException("Evidence has too many words, or a time before 1970");
+            throw new IllegalArgumentException("The evidence has a description that is too long, or a time before 1970");
         }
         return new Evidence(
                 PeerId.parse(subject),
@@ -65,7 +65,7 @@ final class EvidenceCodec {
     private static <T> T one(T[] all, long number) {
         if (number < 1 || number > all.length) {
             throw new IllegalArgumentException(
-                    "Evidence speaks of %d where there are 1 to %d".formatted(number, all.length));
+                    "Invalid aspect or outcome %d in evidence: expected 1 to %d".formatted(number, all.length));
         }
         return all[(int) number - 1];
     }

@@ -167,7 +167,7 @@ public final class LocalTrust implements Trust {
                     EvidenceCodec.open(envelopes, Base64.getDecoder().decode(envelope));
             return Optional.of(evidence).filter(e -> e.witness().equals(envelopes.self()));
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "evidence in the database is left out: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "Ignoring invalid evidence in the database: {0}", e.getMessage());
             return Optional.empty();
         }
     }

@@ -59,7 +59,7 @@ public final class PublisherPolicy implements LoadPolicy, HealthCheck, UnusableS
             return Optional.empty();
         }
         if (candidate.publisher().isEmpty()) {
-            return Optional.of("nobody signed %s, and %s needs a publisher trusted at least %s"
+            return Optional.of("%s is unsigned, and %s requires a publisher with a trust score of at least %s"
                     .formatted(candidate.bundle(), component, shown(least.get())));
         }
         String publisher = candidate.publisher().get();
@@ -67,7 +67,7 @@ public final class PublisherPolicy implements LoadPolicy, HealthCheck, UnusableS
         return bound >= least.get()
                 ? Optional.empty()
                 : Optional.of(
-                        "the publisher of %s is trusted %s, and %s needs %s; `trust why %s` tells by what, and `node config %s publishers` what is needed"
+                        "the publisher of %s has the trust score %s, and %s needs %s; see `trust why %s` for the evidence, and `node config %s publishers` for the thresholds"
                                 .formatted(
                                         candidate.bundle(),
                                         shown(bound),
@@ -91,12 +91,12 @@ public final class PublisherPolicy implements LoadPolicy, HealthCheck, UnusableS
         Settings now = settings;
         Map<String, Double> bounds = now.thresholds().bounds();
         return new Finding(
-                bounds.isEmpty() ? "any publisher will do" : "publishers need " + bounds,
+                bounds.isEmpty() ? "any publisher is accepted" : "publishers need " + bounds,
                 now.problem().isEmpty()
                         ? List.of()
                         : List.of(new Problem(
                                 "no component can be loaded: " + now.problem(),
-                                "mend it with `node config %s publishers=…`".formatted(PID))));
+                                "fix it with `node config %s publishers=…`".formatted(PID))));
     }
 
     @Override

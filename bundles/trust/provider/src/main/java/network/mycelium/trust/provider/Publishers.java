@@ -21,7 +21,7 @@ final class Publishers {
     static PeerId subject(String id) {
         byte[] key = isId(id) ? Base64.getUrlDecoder().decode(id.substring(PREFIX.length())) : new byte[0];
         if (key.length != KEY_BYTES) {
-            throw new IllegalArgumentException("%s is no publisher's key; `repo list` shows those.".formatted(id));
+            throw new IllegalArgumentException("Invalid publisher key %s. `repo list` shows the keys.".formatted(id));
         }
         return PeerId.ofPublicKey(
                 new ProtoWriter().varint(1, ED25519).bytes(2, key).toBytes());

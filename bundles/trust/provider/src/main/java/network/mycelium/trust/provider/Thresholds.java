@@ -18,7 +18,7 @@ record Thresholds(Map<String, Double> bounds) {
             if (!(bound >= 0 && bound <= 1)
                     || pattern.indexOf('*') >= 0 && pattern.indexOf('*') < pattern.length() - 1) {
                 throw new IllegalArgumentException(
-                        "publishers has %s; write a component's name, or its beginning and *, then = and a number from 0 to 1, such as bft*=0.6"
+                        "invalid entry %s in publishers: expected a component name or prefix*, then = and a number from 0 to 1, such as bft*=0.6"
                                 .formatted(setting));
             }
             bounds.put(pattern, bound);

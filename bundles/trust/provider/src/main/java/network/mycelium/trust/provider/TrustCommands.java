@@ -142,7 +142,7 @@ public final class TrustCommands implements CommandGroup {
         return new Shown(more == 0 ? text : "%s\n%d more: add --offset %d".formatted(text, more, shown), values);
     }
 
-    /// Whoever the charter names for that decides it, for all nodes.
+    /// The signers that the charter names decide the limit for all nodes.
     private String limit(Arguments a) throws Exception {
         Statements said = NetworkIdentity.needed(statements);
         var limit = new TrustLimit(a.decimal("MAX"), a.text("REASON"));

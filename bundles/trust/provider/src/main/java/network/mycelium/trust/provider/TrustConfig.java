@@ -8,7 +8,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @interface TrustConfig {
     @AttributeDefinition(
             description =
-                    "What the lower bound of a publisher must be for its components to be loaded: PATTERN=BOUND, such as bft*=0.6 or *=0.2; the longest pattern that fits counts; none: no bound"
+                    "Minimum trust (lower bound) of a publisher whose components may be loaded, as PATTERN=BOUND, such as bft*=0.6 or *=0.2. The longest matching pattern applies. Without a match there is no minimum"
                             + " (format: name=fraction)")
     String[] publishers() default {};
 }

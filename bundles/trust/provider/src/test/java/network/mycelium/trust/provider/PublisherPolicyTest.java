@@ -48,7 +48,7 @@ class PublisherPolicyTest {
     @Test
     void a_publisher_under_the_bound_is_refused_until_its_components_proved_good() {
         PublisherPolicy policy = policy("market*=0.3");
-        assertThat(policy.objection(SIGNED).orElseThrow()).contains("is trusted 0.2", "needs 0.30", "trust why");
+        assertThat(policy.objection(SIGNED).orElseThrow()).contains("has the trust score 0.2", "needs 0.30", "trust why");
         var ref = new BundleRef(
                 "org.market", "1.0.0", "", 1, URI.create("file:x"), Optional.of(PUBLISHER), "", "", List.of());
         var record = new PublisherRecord(
@@ -75,7 +75,7 @@ class PublisherPolicyTest {
     @Test
     void what_nobody_signed_has_no_trust() {
         var unsigned = new Candidate("market 1.0.0", "org.market 1.0.0", Optional.empty());
-        assertThat(policy("*=0.1").objection(unsigned).orElseThrow()).startsWith("nobody signed");
+        assertThat(policy("*=0.1").objection(unsigned).orElseThrow()).startsWith("is unsigned");
         assertThat(policy("*=0").objection(unsigned)).isEmpty();
     }
 
@@ -90,6 +90,6 @@ class PublisherPolicyTest {
     void a_publisher_is_known_by_the_peer_id_of_its_key() {
         PeerId subject = Publishers.subject(PUBLISHER);
         assertThat(subject.toString()).startsWith("12D3KooW");
-        assertThatThrownBy(() -> Publishers.subject("ed25519:AAAA")).hasMessageContaining("no publisher's key");
+        assertThatThrownBy(() -> Publishers.subject("ed25519:AAAA")).hasMessageContaining("Invalid publisher key");
     }
 }

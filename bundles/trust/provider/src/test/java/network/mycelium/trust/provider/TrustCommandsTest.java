@@ -80,7 +80,7 @@ class TrustCommandsTest {
         assertThat(shell.run("trust", "why", "ed25519:" + "A".repeat(43)).exit())
                 .isZero();
         assertThat(shell.run("trust", "why", "elm").err()).contains("There is no member elm");
-        assertThat(shell.run("trust", "why", "ed25519:AA").err()).contains("no publisher's key");
+        assertThat(shell.run("trust", "why", "ed25519:AA").err()).contains("Invalid publisher key");
     }
 
     @Test

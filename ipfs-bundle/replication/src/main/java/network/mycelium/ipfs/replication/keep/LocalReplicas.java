@@ -100,7 +100,7 @@ public final class LocalReplicas {
             Block block = source.get(cid);
             if (left.addAndGet(-block.data().length) < 0) {
                 throw new IOException(
-                        "%s is larger than the %,d bytes that its owner told; it is not kept".formatted(root, most));
+                        "%s is larger than the %,d bytes that its owner declared, so it is not stored".formatted(root, most));
             }
             return block;
         }
@@ -120,7 +120,7 @@ public final class LocalReplicas {
         }
     }
 
-    /// Some block of a root, by chance.
+    /// A random block of a root.
     ///
     /// @return empty if something on the way to it is missing here
     Optional<Block> any(Cid root) {
@@ -139,7 +139,7 @@ public final class LocalReplicas {
         return store.get(cid);
     }
 
-    /// How many bytes belong to a root that is here. Files and folders tell it; what else there is, is looked through.
+    /// The size of a local root in bytes. Files and directories state their size; other DAGs are traversed.
     ///
     /// @throws IOException if something is missing, or it has more than a million blocks
     public long bytes(Cid root) throws IOException {
@@ -166,7 +166,7 @@ public final class LocalReplicas {
             }
             if (seen.size() > MAX_WEIGHED) {
                 throw new IOException(
-                        "%s has more than %,d blocks: keep parts of it by themselves".formatted(root, MAX_WEIGHED));
+                        "%s has more than %,d blocks: pin its parts separately".formatted(root, MAX_WEIGHED));
             }
         }
         return bytes;

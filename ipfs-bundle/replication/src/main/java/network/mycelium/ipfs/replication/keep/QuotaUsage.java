@@ -6,7 +6,7 @@ import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// Which replicas take how much, and for whom. Safe from any thread.
+/// The disk usage of replicas, by owner. Thread-safe.
 final class QuotaUsage {
     /// @param owner who wants it
     record Charge(PeerId owner, long bytes) {}

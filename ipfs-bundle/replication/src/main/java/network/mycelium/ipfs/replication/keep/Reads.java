@@ -6,7 +6,7 @@ import java.util.function.ToIntFunction;
 import network.mycelium.ipfs.replication.placement.Demand;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// How much the roots of this node are read. Safe from any thread.
+/// Counts the reads of each root on this node. Thread-safe.
 final class Reads {
     /// Others are not counted until the next tick.
     private static final int MAX_ROOTS = 10_000;

@@ -70,7 +70,7 @@ public final class ReplicaEviction implements AutoCloseable {
     /// Looks whether a replica can go, soon. If too many wait it is forgotten, and asked for again.
     public void consider(Cid root) {
         if (!waiting.contains(root) && !waiting.offer(root)) {
-            LOG.log(Level.DEBUG, "{0} stays for now: {1} others may go", root, MAX_WAITING);
+            LOG.log(Level.DEBUG, "Eviction of {0} is postponed: {1} other evictions are pending", root, MAX_WAITING);
         }
     }
 
@@ -84,7 +84,7 @@ public final class ReplicaEviction implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
-                LOG.log(Level.ERROR, "A replica that may go stays", e);
+                LOG.log(Level.ERROR, "Evicting a replica failed", e);
             }
         }
     }
@@ -134,7 +134,7 @@ public final class ReplicaEviction implements AutoCloseable {
                     .proof();
             return Arrays.equals(proof, proof(nonce, block.get().data()));
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "{0} does not prove that it has {1}: {2}", peer, root, e.getMessage());
+            LOG.log(Level.DEBUG, "{0} did not prove that it stores {1}: {2}", peer, root, e.getMessage());
             return false;
         }
     }

@@ -26,8 +26,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.StorageException;
 
-/// Takes replicas on, within this node's quota and each owner's share of it, and lets them go when nobody wants them.
-/// Safe from any thread.
+/// Accepts replicas within this node's quota and each owner's share of it, and releases unpinned ones. Thread-safe.
 ///
 /// | who wants it | may take of the quota |
 /// |---|---|
@@ -129,7 +128,7 @@ public final class ReplicaStore implements AutoCloseable {
 
     /// Compares what this node tells with what it has. Call it once a tick.
     ///
-    /// @param load of the processors, from 0 to 1
+    /// @param load the CPU load, from 0 to 1
     public void tick(double load) {
         List<Root> roots = list.ask(Pages::roots);
         Map<Cid, Integer> holders = new HashMap<>();
@@ -184,7 +183,7 @@ public final class ReplicaStore implements AutoCloseable {
             kept.remove(root);
             look(root);
         } catch (StorageException e) {
-            LOG.log(Level.WARNING, "The replica {0} stays: {1}", root, e.getMessage());
+            LOG.log(Level.WARNING, "The replica {0} could not be removed: {1}", root, e.getMessage());
         }
     }
 
@@ -245,7 +244,7 @@ public final class ReplicaStore implements AutoCloseable {
             kept.put(root, charge);
             look(root);
         } catch (IOException e) {
-            LOG.log(Level.INFO, "No replica of {0} is kept here yet: {1}", root, e.getMessage());
+            LOG.log(Level.INFO, "The replica of {0} is not stored here yet: {1}", root, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

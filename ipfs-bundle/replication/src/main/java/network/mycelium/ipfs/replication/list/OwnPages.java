@@ -57,7 +57,7 @@ public final class OwnPages {
         Part part = part(root);
         if (part.wanted.size() >= Page.MAX_WANTED && !part.wanted.containsKey(root)) {
             throw new IllegalStateException(
-                    "This node wants about %d roots to be kept, and that is the most: put files into folders"
+                    "This node has reached its limit of about %d pins: put files into directories and pin those"
                             .formatted(Page.MAX_WANTED * Page.SPACE));
         }
         part.wanted.put(root, wanted);

@@ -49,7 +49,7 @@ public record Page(
         if (space.isPresent() != (number == SPACE)
                 || !wanted.keySet().stream().allMatch(root -> numberOf(root) == number)
                 || !held.keySet().stream().allMatch(root -> numberOf(root) == number)) {
-            throw new IllegalArgumentException("Page %d has what belongs to another one".formatted(number));
+            throw new IllegalArgumentException("Page %d has entries of another one".formatted(number));
         }
     }
 

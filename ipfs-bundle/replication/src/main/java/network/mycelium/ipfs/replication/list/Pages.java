@@ -185,7 +185,7 @@ public final class Pages {
 
     /// Pages that somebody lacks: newer ones, and others of the same sequence, of which their owner wants to know.
     ///
-    /// @param has what he has of some owners
+    /// @param has the peer's page versions, by owner
     /// @param bytes how much may be given at once; at least one page is
     public List<byte[]> newer(Map<PeerId, Map<Integer, Version>> has, int bytes) {
         List<byte[]> given = new ArrayList<>();

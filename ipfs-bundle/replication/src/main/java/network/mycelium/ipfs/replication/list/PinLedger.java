@@ -220,7 +220,7 @@ public final class PinLedger {
         own.removeUnpins(unpin ->
                 unpin.root().isEmpty() && !named.contains(unpin.origin().owner()));
         if (!own.unpin(unpins)) {
-            throw new IllegalStateException(("%d removed pins still stand in the lists of other members, which is the"
+            throw new IllegalStateException(("%d removed pins are still in the lists of other members, which is the"
                             + " limit. Revoke the members that are gone for good, then try again.")
                     .formatted(Page.MAX_UNPINS));
         }

@@ -4,7 +4,7 @@ package network.mycelium.ipfs.replication.list;
 ///
 /// @param free bytes
 /// @param full percent that are taken
-/// @param load percent of its processors that are busy
+/// @param load CPU load in percent
 /// @param closing whether it is about to stop
 public record Space(long free, int full, int load, boolean closing) {
     private static final int FULL_STEP = 5;

@@ -1,3 +1,3 @@
-/// Which content a network keeps, and who has it: a list that all nodes come to by themselves. Each member signs its
-/// own part of it, in pages; the newest page of a number holds, whoever brings it. No clock, no thread, no network.
+/// The list of pins and replicas, on which all nodes converge. Each member signs its own part in pages. The newest page
+/// of each number wins, regardless of its sender. The package uses no clock, thread or network.
 package network.mycelium.ipfs.replication.list;

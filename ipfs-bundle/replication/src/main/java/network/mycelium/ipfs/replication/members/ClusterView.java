@@ -7,7 +7,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 
-/// What replication asks about the network. Safe from any thread.
+/// The state of the network that replication depends on. Thread-safe.
 public interface ClusterView extends Roster {
     /// What a member may do.
     ///

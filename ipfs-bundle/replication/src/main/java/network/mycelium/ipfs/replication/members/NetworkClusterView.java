@@ -21,7 +21,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 import network.mycelium.trust.Trust;
 
-/// The network of this node. Safe from any thread.
+/// The [ClusterView] of this node's network. Thread-safe.
 ///
 /// A member is trusted as far as the component `trust` says, to the next tenth: classes are tenths apart, and one
 /// restart of a node must not move all its replicas. Without that component its access counts: an operator 0.9,
@@ -154,7 +154,7 @@ public final class NetworkClusterView implements ClusterView {
                         Cid.parse(statement.key()),
                         new PlacementRule(present(rule.on()), present(rule.off()), rule.only(), rule.reason()));
             } catch (IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "The decision about the place of {0} is no such thing: {1}", statement.key(), e);
+                LOG.log(Level.WARNING, "The placement rule for {0} is invalid: {1}", statement.key(), e);
             }
         }
         return all;

@@ -1,2 +1,2 @@
-/// The network as one node sees it: who lives, who may do what, and who is trusted how far.
+/// The network as one node sees it: membership, access and trust.
 package network.mycelium.ipfs.replication.members;

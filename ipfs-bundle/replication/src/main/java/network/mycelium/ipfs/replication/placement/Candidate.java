@@ -7,7 +7,7 @@ import network.mycelium.libp2p.PeerId;
 /// @param trust from 0 to 1
 /// @param free bytes that it has left for replicas; negative if it may not fetch content
 /// @param full percent of its space for replicas that is taken
-/// @param load percent of its processors that are busy
+/// @param load CPU load in percent
 /// @param region where it is, by its label; empty if it has none
 /// @param sponsor who admitted it
 /// @param tier 0 for a node that is always there, 1 for one that comes and goes, 2 for a client

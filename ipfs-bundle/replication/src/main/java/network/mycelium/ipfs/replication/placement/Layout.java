@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 /// A layout has groups, over which replicas are spread evenly, and a cost, by which a new place is chosen. Groups are
 /// by what hardly ever changes, and replicas move for them. Costs change all the time, and no replica moves for them.
 public enum Layout {
-    /// By chance alone, so each node gets an equal share.
+    /// Random, so each node gets an equal share.
     EVEN(member -> "", member -> 0),
     /// Nodes that are always there first, then those that come and go, then clients.
     HIERARCHY_AWARE(member -> "", Candidate::tier),
@@ -16,7 +16,7 @@ public enum Layout {
     GEOGRAPHIC_DISTRIBUTION(Candidate::region, member -> 0),
     /// Over members admitted by different operators, so that none of these alone decides who has all replicas.
     TRUST_DIVERSIFICATION(Candidate::sponsor, member -> 0),
-    /// Nodes with idle processors first.
+    /// Prefers nodes with idle CPUs.
     PERFORMANCE_OPTIMIZED(member -> "", member -> member.load() / Layout.BAND),
     /// Nodes with much space first.
     EMPTIEST(member -> "", member -> member.full() / Layout.BAND),

@@ -26,7 +26,7 @@ public record PlacementRule(List<PeerId> on, List<PeerId> off, boolean only, Str
     /// @throws IllegalArgumentException if it makes no sense
     public PlacementRule {
         if (on.size() > MAX_MEMBERS || off.size() > MAX_MEMBERS) {
-            throw new IllegalArgumentException("Such a decision names %d members at most.".formatted(MAX_MEMBERS));
+            throw new IllegalArgumentException("A placement rule can name at most %d members.".formatted(MAX_MEMBERS));
         }
         if (on.stream().anyMatch(off::contains)) {
             throw new IllegalArgumentException("A member cannot keep content and not keep it.");

@@ -51,7 +51,7 @@ public enum StorageClass {
                 .filter(known -> known.text().equals(text.toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no storage class %s; there are critical, sensitive, standard and public"
+                        "Invalid storage class %s: expected critical, sensitive, standard or public"
                                 .formatted(text)));
     }
 }

@@ -31,7 +31,7 @@ import network.mycelium.spores.provider.raft.PrimaryGroup;
 /// Finds the node that can answer, and asks until one does or the time is over: the leader that was heard of
 /// last, this node, then the others. What is asked may be done more than once, so it must not matter.
 ///
-/// Safe from any thread; calls block.
+/// Thread-safe; calls block.
 final class Caller {
     /// For the first answer; twice as long for each round after it, while that is within the time that is left.
     private static final Duration ATTEMPT = Duration.ofSeconds(1);
@@ -86,7 +86,7 @@ final class Caller {
         if (message.length > Server.MAX_REQUEST) {
             throw new CoordinationException(
                     Kind.INVALID,
-                    "a transaction has %d bytes at most, not %d: divide it"
+                    "a transaction is limited to %d bytes, and this one has %d: split it"
                             .formatted(Server.MAX_REQUEST, message.length));
         }
         return new Attempts(request, message, System.nanoTime() + patience.toNanos());
@@ -94,7 +94,7 @@ final class Caller {
 
     private static <T extends Answer> T expect(Answer answer, Class<T> expected) throws CoordinationException {
         if (!expected.isInstance(answer)) {
-            throw new CoordinationException(Kind.UNAVAILABLE, "a node answers something else than it was asked");
+            throw new CoordinationException(Kind.UNAVAILABLE, "a node sent a response that does not match the request");
         }
         return expected.cast(answer);
     }
@@ -241,7 +241,7 @@ final class Caller {
                     round.addFirst(next);
                 }
             } catch (IllegalArgumentException e) {
-                why = "a member names a leader that is no peer: " + e.getMessage();
+                why = "a member reported an invalid leader ID: " + e.getMessage();
             }
         }
 
@@ -256,7 +256,7 @@ final class Caller {
                 throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
             } catch (TimeoutException e) {
                 thread.interrupt();
-                throw new IOException("nothing came within " + limit.toMillis() + " ms", e);
+                throw new IOException("no response within " + limit.toMillis() + " ms", e);
             } catch (InterruptedException e) {
                 thread.interrupt();
                 Thread.currentThread().interrupt();
@@ -270,7 +270,7 @@ final class Caller {
                 return here.answer(server, request);
             }
             if (host.connection(server).isEmpty() && !dials.mayDial(System.nanoTime())) {
-                throw new NotSentException("it is not connected, and was dialled in vain a moment ago");
+                throw new NotSentException("it is not connected, and a recent dial failed");
             }
             Answer answer = here.rpc().callEncoded(protocol -> host.open(server, protocol), message, limit);
             dials.answered(System.nanoTime());

@@ -7,8 +7,8 @@ import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.core.raft.MemberProgress;
 
-/// What operators ask of the group itself, from any node. A service within this bundle; safe from any thread, and
-/// blocks as long as it is allowed to.
+/// Operator requests to the Raft group, from any node. A thread-safe service within this bundle. Calls block up to
+/// their timeout.
 public interface GroupAdmin {
     /// How the group is, as one of its members knows it.
     ///
@@ -63,6 +63,6 @@ public interface GroupAdmin {
     /// @param to the beginning of its name; empty for any
     GroupState transfer(String to, Duration patience) throws CoordinationException;
 
-    /// Lets revisions go on from a greater one, so that tokens still grow after keys came back from a backup.
+    /// Raises the revision, so that fencing tokens keep growing after a restore from a backup.
     void advance(long revision, Duration patience) throws CoordinationException;
 }

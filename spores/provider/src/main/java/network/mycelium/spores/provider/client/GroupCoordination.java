@@ -168,7 +168,7 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
     @Override
     public Session open(Duration life) throws CoordinationException {
         if (life.compareTo(SHORTEST) < 0 || life.compareTo(LONGEST) > 0) {
-            throw new CoordinationException(Kind.INVALID, "a session lives for 1 s to a day, not " + life);
+            throw new CoordinationException(Kind.INVALID, "a session timeout must be 1 s to a day, not " + life);
         }
         return RenewedSession.start(this, Transactions.open(caller, life, timeout));
     }

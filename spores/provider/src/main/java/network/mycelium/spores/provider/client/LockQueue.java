@@ -29,7 +29,7 @@ final class LockQueue {
         Outcome joined = session.commit(contest.join(session.id(), value));
         if (!joined.held()) {
             throw new CoordinationException(
-                    Kind.INVALID, "this session has asked for the lock " + contest.name() + " already");
+                    Kind.INVALID, "this session has requested the lock " + contest.name() + " already");
         }
         boolean taken = false;
         try {

@@ -42,7 +42,7 @@ final class RenewedSession implements Session {
         Duration third = transactions.life().dividedBy(3);
         try {
             while (!left().isZero()) {
-                // Transactions are signs of life, too.
+                // A transaction also counts as a heartbeat.
                 Duration pause = left().minus(third.multipliedBy(2));
                 if (pause.isPositive()) {
                     Thread.sleep(pause);
@@ -131,7 +131,7 @@ final class RenewedSession implements Session {
         try {
             call.run();
         } catch (CoordinationException e) {
-            LOG.log(Level.DEBUG, "the session {0} gives back something later: {1}", id(), e.getMessage());
+            LOG.log(Level.DEBUG, "the session {0} will retry a release: {1}", id(), e.getMessage());
             otherwise.run();
         }
         if (interrupted) {

@@ -10,8 +10,8 @@ import network.mycelium.spores.Watch;
 import network.mycelium.spores.provider.client.Answer.Changes;
 import network.mycelium.spores.provider.client.Request.Poll;
 
-/// Asks for what came after a revision, again and again. That revision is all there is to a watch, so any node
-/// can go on with it, without gap or repeat.
+/// Polls for changes after a revision. The revision is the watch's only state, so any node can continue it without gaps
+/// or duplicates.
 final class RevisionWatch implements Watch {
     private final Caller caller;
     private final Range range;
@@ -36,7 +36,7 @@ final class RevisionWatch implements Watch {
             if (changes.compacted()) {
                 throw new CoordinationException(
                         Kind.COMPACTED,
-                        "changes after the revision %d are forgotten: read the range again".formatted(revision));
+                        "changes after the revision %d were compacted: read the range again".formatted(revision));
             }
             revision = changes.revision();
             if (!changes.events().isEmpty() || left == millis) {

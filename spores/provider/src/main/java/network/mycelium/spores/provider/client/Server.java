@@ -50,8 +50,8 @@ import network.mycelium.spores.provider.raft.UnavailableException;
 /// Answers what nodes ask the group for. Each node with the component has one; where the group has no member, it
 /// says so. Keeps nothing between two requests.
 ///
-/// At most [#MAX_AT_ONCE] requests are answered at once, [#MAX_PER_CALLER] of them of one node; the next one is sent
-/// elsewhere. Safe from any thread.
+/// It serves at most [#MAX_AT_ONCE] concurrent requests, [#MAX_PER_CALLER] of them per node, and redirects further
+/// ones. Thread-safe.
 final class Server implements ProtocolHandler, MetricSource {
     static final String PROTOCOL = "/mycelium/spores/1.0.0";
 
@@ -123,7 +123,7 @@ final class Server implements ProtocolHandler, MetricSource {
         if (has.compareTo(needed) < 0) {
             return new Refusal(
                     Kind.DENIED,
-                    "this takes the access %s, and %s has %s: ask an operator for another certificate"
+                    "this requires the access %s, and %s has %s: ask an operator for another certificate"
                             .formatted(needed.text(), caller, has.text()));
         }
         Optional<Group> group = primary.here();
@@ -139,7 +139,7 @@ final class Server implements ProtocolHandler, MetricSource {
             return elsewhere(group.get(), "the group does not answer", !(request instanceof Submit));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return elsewhere(group.get(), "this node stops", !(request instanceof Submit));
+            return elsewhere(group.get(), "this node is stopping", !(request instanceof Submit));
         }
     }
 
@@ -202,13 +202,13 @@ final class Server implements ProtocolHandler, MetricSource {
     }
 
     private static Elsewhere elsewhere(Group group) {
-        return elsewhere(group, "this node does not lead", true);
+        return elsewhere(group, "this node is not the leader", true);
     }
 
     private static Elsewhere elsewhere(Group group, String why, boolean nothingDone) {
         Raft.Status status = group.status();
         String reason = status.leader().isEmpty()
-                ? "no leader: more than half of the %d voters must live and hear each other"
+                ? "no leader: more than half of the %d voters must be running and connected"
                         .formatted(status.configuration().voters().size())
                 : why;
         return new Elsewhere(
@@ -222,10 +222,10 @@ final class Server implements ProtocolHandler, MetricSource {
             return elsewhere(group);
         }
         return switch (command) {
-            case Elapsed elapsed -> new Refusal(Kind.INVALID, "only leaders count the time");
+            case Elapsed elapsed -> new Refusal(Kind.INVALID, "only the leader can advance the clock");
             case Open open
             when open.millis() < 1 || open.millis() > MAX_LIFE_MILLIS ->
-                new Refusal(Kind.INVALID, "a session lives for 1 s to a day, not " + open.millis() + " ms");
+                new Refusal(Kind.INVALID, "a session timeout must be 1 s to a day, not " + open.millis() + " ms");
             case Open open -> new Changed(result(group.submit(new Open(open.millis(), caller))));
             case Advance advance -> new Changed(result(group.submit(advance)));
             case Renew renew -> submit(caller, renew.session(), renew, group);

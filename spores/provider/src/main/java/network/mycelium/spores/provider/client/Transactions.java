@@ -16,7 +16,7 @@ import network.mycelium.spores.provider.client.Caller.Submitted;
 /// A session as the group has it, and its transactions. Each has a number and is done once, however often it is
 /// sent. The group keeps a result until a later transaction says that it came.
 ///
-/// Threading: safe from any thread. [#MAX_WAITING] transactions are under way at once, the next one waits.
+/// Thread-safe. At most [#MAX_WAITING] transactions are in flight; further ones wait.
 final class Transactions {
     /// Less than the results that the group keeps.
     static final int MAX_WAITING = 128;
@@ -31,7 +31,7 @@ final class Transactions {
 
     private long last;
     private boolean ended;
-    /// When the last sign of life was sent that came through.
+    /// The send time of the last acknowledged heartbeat.
     private long renewed;
 
     private Transactions(Caller caller, long id, Duration life, long renewed) {
@@ -108,7 +108,7 @@ final class Transactions {
             long millis = (end - System.nanoTime()) / 1_000_000;
             if (millis <= 0) {
                 throw new CoordinationException(
-                        Kind.UNAVAILABLE, "the session has " + MAX_WAITING + " transactions under way already");
+                        Kind.UNAVAILABLE, "the session has " + MAX_WAITING + " transactions in flight already");
             }
             try {
                 wait(millis);

@@ -149,7 +149,7 @@ class GroupCoordinationTest {
         CoordinationException refused = failure(() -> hurried.put("a", bytes("2")));
         assertThat(refused.kind()).isIn(Kind.UNAVAILABLE, Kind.UNKNOWN);
         await().untilAsserted(() -> assertThat(failure(() -> hurried.get("a")))
-                .hasMessageContaining("more than half of the 3 voters must live")
+                .hasMessageContaining("more than half of the 3 voters must be running")
                 .satisfies(e -> assertThat(e.kind()).isEqualTo(Kind.UNAVAILABLE)));
         View old = coordination.readStale(Range.of("a"), 1);
         assertThat(old.keys()).extracting(KeyValue::text).containsExactly("1");
@@ -318,7 +318,7 @@ class GroupCoordinationTest {
         assertThat(coordination.commit(move).held()).isTrue();
         assertThat(coordination.commit(move).found().getFirst()).hasSize(1);
         assertThat(failure(() -> coordination.put("a", new byte[5 << 20])))
-                .hasMessageContaining("divide it")
+                .hasMessageContaining("split it")
                 .satisfies(e -> assertThat(e.kind()).isEqualTo(Kind.INVALID));
         assertThat(failure(() -> coordination.put("", new byte[1])).kind()).isEqualTo(Kind.INVALID);
     }

@@ -41,7 +41,7 @@ public final class DocumentReader {
         String own = fields.text("mediaType", "");
         if (fields.has("fsLayers") || number(fields, "schemaVersion", 2) != 2) {
             throw new ImageFault(
-                    "The image is in Docker's first format, which nobody writes any more. Push it anew with a present tool.");
+                    "The image uses Docker's obsolete schema 1. Push it again with a current tool.");
         }
         boolean index = fields.has("manifests");
         boolean manifest = fields.has("layers") || fields.has("config");
@@ -52,7 +52,7 @@ public final class DocumentReader {
                 || MediaTypes.isManifest(known) && !manifest
                 || MediaTypes.isIndex(type) && !index
                 || MediaTypes.isManifest(type) && !manifest) {
-            throw new ImageFault("The image's document does not say clearly whether it is an index or a manifest.");
+            throw new ImageFault("The image's document is ambiguous: it could be an index or a manifest.");
         }
         return index ? index(fields, known) : manifest(fields, known);
     }

@@ -13,8 +13,8 @@ import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Incoming;
 
-/// Brings what is missing into the store, from whoever has it. What was begun is gone on with, also after a crash and
-/// from somebody else. Threading: any.
+/// Downloads missing blobs into the store from any source. It resumes a partial download, also after a crash and from
+/// another source. Thread-safe.
 public final class Fetcher {
     private static final System.Logger LOG = System.getLogger(Fetcher.class.getName());
     /// How often an origin may break off without having given much more.
@@ -44,7 +44,7 @@ public final class Fetcher {
                 }
                 answers.add(origin + ": not there");
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "{0} does not tell of {1}", origin, reference, e);
+                LOG.log(System.Logger.Level.DEBUG, "{0} could not resolve {1}", origin, reference, e);
                 answers.add(origin + ": " + ImageFault.reason(e));
             }
         }
@@ -52,7 +52,7 @@ public final class Fetcher {
     }
 
     private static String said(List<String> answers) {
-        return answers.isEmpty() ? "There is nobody to ask." : String.join("; ", answers);
+        return answers.isEmpty() ? "No member or registry is available." : String.join("; ", answers);
     }
 
     /// What a name means to one origin; empty if that does not know it.
@@ -72,7 +72,7 @@ public final class Fetcher {
         if (found.get().content().isPresent()) {
             byte[] content = found.get().content().get();
             if (!Digest.of(content).equals(image.digest())) {
-                throw new ImageFault("its document is not what its digest says");
+                throw new ImageFault("its document does not match its digest");
             }
             store.put(content);
         } else {
@@ -106,7 +106,7 @@ public final class Fetcher {
             } catch (NoRoom e) {
                 throw e.why;
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "{0} does not give {1}", origin, blob.digest(), e);
+                LOG.log(System.Logger.Level.DEBUG, "{0} could not provide {1}", origin, blob.digest(), e);
                 answers.add(origin + ": " + ImageFault.reason(e));
             }
         }
@@ -144,10 +144,10 @@ public final class Fetcher {
                     if (store.keep(incoming, blob.digest())) {
                         return true;
                     }
-                    broken = new IOException("what comes is not what its digest says");
+                    broken = new IOException("the data does not match its digest");
                 }
                 if (incoming.size() < before + MUCH && ++failures >= MAX_FAILURES || broken instanceof NoRoom) {
-                    throw broken == null ? new IOException("it breaks off") : broken;
+                    throw broken == null ? new IOException("the download ended early") : broken;
                 }
             }
         }

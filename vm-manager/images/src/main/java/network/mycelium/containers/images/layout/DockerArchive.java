@@ -25,8 +25,8 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.node.command.Json;
 
-/// What `docker save` writes, unpacked into a folder. It has no manifest as registries want one, so one is made.
-/// Threading: one thread at a time.
+/// The output of `docker save`, unpacked into a directory. It lacks a registry manifest, so this class creates one. Not
+/// thread-safe.
 final class DockerArchive implements Origin {
     private static final String LIST = "manifest.json";
 

@@ -41,7 +41,8 @@ public final class Imports {
 
     /// Of an image that is refused nothing stays.
     ///
-    /// @param from a folder or archive with an OCI layout, or what `docker save` writes; packed or not
+    /// @param from a directory or archive with an OCI layout, or the output of `docker save`; it may be
+    ///     compressed
     /// @param name by which it is known from now on; where there are several images, the one that is called so
     /// @throws ImageFault if there is no image as it should be
     public <T> T add(Path from, Reference name, Check<T> check) throws IOException {
@@ -67,7 +68,7 @@ public final class Imports {
             origin = new DockerArchive(folder, shown);
         } else {
             throw new ImageFault(
-                    "%s is no image: it has neither an index.json, as OCI's layouts, nor what docker save writes."
+                    "%s is not an image: expected an OCI layout with index.json, or the output of docker save."
                             .formatted(shown));
         }
         var fetcher = new Fetcher(store, List.of(origin));

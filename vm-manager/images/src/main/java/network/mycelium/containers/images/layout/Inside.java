@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import network.mycelium.containers.images.model.ImageFault;
 
-/// Files of a folder that came from somebody: what a link in it names elsewhere is not read.
+/// Reads files of an untrusted directory, and refuses links that lead out of it.
 final class Inside {
     private final Path folder;
 

@@ -18,7 +18,7 @@ import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
 
-/// A folder as OCI's image layout has it. Threading: any.
+/// A directory in the OCI image layout. Thread-safe.
 final class OciLayout implements Origin {
     private static final String INDEX = "index.json";
     /// By which the images of a layout are told apart; tools write a tag or a whole name.

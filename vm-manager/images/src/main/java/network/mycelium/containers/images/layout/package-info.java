@@ -1,2 +1,2 @@
-/// Images from files: OCI layouts as folders and archives, and what `docker save` writes.
+/// Imports images from OCI layouts, as directories or archives, and from the output of `docker save`.
 package network.mycelium.containers.images.layout;

@@ -34,7 +34,7 @@ public final class ImageServer {
 
     /// Answers until the other side ends the stream.
     ///
-    /// @param in whoever gave it closes it, and ends reads from a peer that is silent
+    /// @param in the caller closes it and sets its read timeout
     /// @throws IOException if the stream breaks, or what comes is no request
     public void serve(InputStream in, OutputStream out) throws IOException {
         for (byte[] message; (message = Delimited.readOrEnd(in, ImageRequest.MAX_SIZE)) != null; ) {
@@ -42,7 +42,7 @@ public final class ImageServer {
             try {
                 request = ImageRequest.read(message);
             } catch (IllegalArgumentException e) {
-                throw new IOException("A member asks for no image: " + e.getMessage(), e);
+                throw new IOException("Invalid image request from a member: " + e.getMessage(), e);
             }
             if (hasPlace()) {
                 try {
@@ -96,7 +96,7 @@ public final class ImageServer {
         try {
             reference = Reference.parse(name);
         } catch (IllegalArgumentException e) {
-            throw new IOException("A member asks for an image by no name: " + e.getMessage(), e);
+            throw new IOException("A member requested an invalid image name: " + e.getMessage(), e);
         }
         boolean imported = store.find(reference).filter(Named::kept).isPresent();
         return store.described(reference).map(image -> known(image, imported)).orElse(ImageAnswer.NOTHING);

@@ -30,8 +30,8 @@ public final class MemberImages implements ImageSource {
     private final Supplier<List<String>> unreachable;
     private volatile Member last;
 
-    /// @param members who may have images, the nearest first; asked for anew each time. Those that are equal are the
-    /// same
+    /// @param members supplies the members that may have images, nearest first, for each request. They are
+    ///     compared with `equals`
     public MemberImages(Supplier<? extends List<? extends Member>> members) {
         this(members, List::of);
     }
@@ -55,7 +55,7 @@ public final class MemberImages implements ImageSource {
 
     private static Descriptor described(Member.Link link, ImageAnswer answer) throws IOException {
         link.close();
-        Digest document = answer.document().orElseThrow(() -> new IOException("A member names no document"));
+        Digest document = answer.document().orElseThrow(() -> new IOException("A member's response has no digest"));
         return new Descriptor(answer.mediaType(), document, answer.sizePlusOne() - 1);
     }
 
@@ -88,7 +88,7 @@ public final class MemberImages implements ImageSource {
                     })
                     .isPresent();
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "No member says whether it has {0}", blob.digest(), e);
+            LOG.log(System.Logger.Level.DEBUG, "No member reported whether it has {0}", blob.digest(), e);
             return false;
         }
     }
@@ -148,10 +148,10 @@ public final class MemberImages implements ImageSource {
             } catch (Busy e) {
                 asked.answers++;
                 asked.busy = true;
-                asked.failure = new IOException("%s has too much to do".formatted(member), e);
+                asked.failure = new IOException("%s is busy".formatted(member), e);
             } catch (IOException | IllegalArgumentException e) {
                 // Most of them have no containers, and so do not know the protocol.
-                LOG.log(System.Logger.Level.DEBUG, "{0} gives no image", member, e);
+                LOG.log(System.Logger.Level.DEBUG, "The image request to {0} failed", member, e);
                 if (!asked.busy) {
                     asked.failure =
                             new IOException("%s does not answer: %s".formatted(member, ImageFault.reason(e)), e);

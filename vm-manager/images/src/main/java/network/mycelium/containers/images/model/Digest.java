@@ -38,7 +38,7 @@ public record Digest(String hex) {
         return new Digest(HexFormat.of().formatHex(algorithm().digest(bytes)));
     }
 
-    /// What an algorithm has come to, which begins anew with this.
+    /// The result of a hash computation. This call resets the computation.
     public static Digest of(MessageDigest algorithm) {
         return new Digest(HexFormat.of().formatHex(algorithm.digest()));
     }

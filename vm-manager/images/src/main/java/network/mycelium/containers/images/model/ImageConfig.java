@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param directory where it begins, empty for the root
 /// @param user name or number, with a group after a colon; empty for root
 /// @param ports that it listens on, as in `80/tcp`
-/// @param volumes folders that it wants to be kept apart
+/// @param volumes the directories that the image declares as volumes
 /// @param stopSignal as in `SIGTERM`, empty for that one
 /// @param health empty if it has no `HEALTHCHECK`
 public record ImageConfig(

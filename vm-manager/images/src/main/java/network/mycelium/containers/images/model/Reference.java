@@ -23,7 +23,7 @@ public record Reference(String registry, String repository, String tag, Optional
 
     public Reference {
         if (!REGISTRY.matcher(registry).matches()) {
-            throw new IllegalArgumentException("This is no registry's address: " + registry);
+            throw new IllegalArgumentException("Invalid registry address: " + registry);
         }
         if (registry.length() + 1 + repository.length() > MAX_NAME) {
             throw new IllegalArgumentException("An image's name has %d characters at most.".formatted(MAX_NAME));
@@ -31,7 +31,7 @@ public record Reference(String registry, String repository, String tag, Optional
         for (String part : repository.split("/", -1)) {
             if (!PART.matcher(part).matches()) {
                 throw new IllegalArgumentException(
-                        "An image's name has small letters, digits and single . _ - between them, not \"%s\"."
+                        "Invalid image name \"%s\": expected lowercase letters and digits, with single . _ - between them."
                                 .formatted(repository));
             }
         }

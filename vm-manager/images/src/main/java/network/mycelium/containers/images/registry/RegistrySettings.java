@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 ///
 /// @param logins by the registry's host, with its port if it has one; asked each time that a registry wants one
 /// @param plain whether a host is spoken to without TLS; those on this machine always are
-/// @param patience for a connection, and for each part of an answer
+/// @param patience the timeout for connecting, and for each part of a response
 /// @param allowed whether a registry may be contacted, by the host in the names of its images
 public record RegistrySettings(
         Function<String, Optional<Login>> logins,

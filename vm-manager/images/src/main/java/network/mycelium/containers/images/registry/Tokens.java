@@ -53,7 +53,7 @@ final class Tokens {
         }
         String realm = challenge.values().getOrDefault("realm", "");
         if (!"bearer".equals(challenge.scheme()) || realm.isEmpty()) {
-            throw new IOException("it wants to know who asks in a way that is not known here");
+            throw new IOException("it requires an unsupported authentication scheme");
         }
         String service = challenge.values().getOrDefault("service", "");
         var uri =
@@ -76,7 +76,7 @@ final class Tokens {
         try {
             return URI.create(uri);
         } catch (IllegalArgumentException e) {
-            throw new IOException("it gives tokens at what is no address", e);
+            throw new IOException("its token URL is invalid", e);
         }
     }
 
@@ -95,7 +95,7 @@ final class Tokens {
                 return "Bearer " + text;
             }
         }
-        throw new IOException("it gives no token");
+        throw new IOException("it returned no token");
     }
 
     private void keep(String what, String authorization, long seconds) {

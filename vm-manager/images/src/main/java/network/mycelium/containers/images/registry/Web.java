@@ -23,7 +23,7 @@ final class Web {
         this.settings = settings;
     }
 
-    /// Opens what is sent, anew each time that it is.
+    /// Opens the request body, once for each attempt.
     @FunctionalInterface
     interface Content {
         InputStream open() throws IOException;
@@ -45,9 +45,9 @@ final class Web {
             try {
                 return URI.create(connection.getURL().toString())
                         .resolve(
-                                new URI(header("Location").orElseThrow(() -> new IOException("it names no location"))));
+                                new URI(header("Location").orElseThrow(() -> new IOException("it sent no Location header"))));
             } catch (URISyntaxException | IllegalArgumentException e) {
-                throw new IOException("it names a location that is no address", e);
+                throw new IOException("it sent an invalid Location header", e);
             }
         }
 
@@ -73,8 +73,8 @@ final class Web {
             }
             String said = RegistryErrors.read(text);
             String hint = switch (status) {
-                case 401, 403 -> "it does not let this node in; give it a login for the registry";
-                case 429 -> "it wants no more requests for now; wait, or give this node a login";
+                case 401, 403 -> "it denied access; give this node a login for the registry";
+                case 429 -> "it is rate limiting requests; wait, or give this node a login";
                 default -> "it answers " + status;
             };
             return new IOException(said.isEmpty() ? hint : hint + " (" + said + ")");
@@ -103,7 +103,7 @@ final class Web {
                 }
             }
         }
-        throw new IOException("it sends on more than %d times".formatted(MAX_REDIRECTS));
+        throw new IOException("it redirects more than %d times".formatted(MAX_REDIRECTS));
     }
 
     private static boolean sameHost(URI one, URI other) {
@@ -116,7 +116,7 @@ final class Web {
         // Who is in between could read logins, and what is private.
         if (!"https".equals(to.getScheme())
                 && !("http".equals(to.getScheme()) && settings.isPlain(to.getRawAuthority()))) {
-            throw new IOException("%s is not reached by TLS; if that is meant so, name the host in the settings"
+            throw new IOException("%s does not use TLS; if that is intended, name the host in the settings"
                     .formatted(to.getRawAuthority()));
         }
         var connection = (HttpURLConnection) to.toURL().openConnection();

@@ -82,7 +82,7 @@ final class ManifestRequests {
         }
         Digest digest = Digest.of(json);
         if (!reference.digest().orElse(digest).equals(digest)) {
-            throw new RegistryError(400, "DIGEST_INVALID", "What was pushed is not what its digest says.");
+            throw new RegistryError(400, "DIGEST_INVALID", "The pushed content does not match its digest.");
         }
         Document document;
         try {

@@ -44,7 +44,7 @@ public final class Registry implements AutoCloseable {
             return new RegistryError(507, "DENIED", e.getMessage()).response();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "{0} {1} failed", request.method(), request.path(), e);
-            return new RegistryError(500, "UNKNOWN", "The node cannot do that: " + e.getMessage()).response();
+            return new RegistryError(500, "UNKNOWN", "The request failed on the node: " + e.getMessage()).response();
         }
     }
 
@@ -74,7 +74,7 @@ public final class Registry implements AutoCloseable {
         if ((at = REFERRERS.matcher(path)).matches()) {
             return manifests.referrers(request, reference(at, "latest"), digest(at.group("what")));
         }
-        throw new RegistryError(404, "UNSUPPORTED", "There is no such address in a registry.");
+        throw new RegistryError(404, "UNSUPPORTED", "Unknown registry endpoint.");
     }
 
     /// The path of a registry that stands for all others may begin with another one's host.
@@ -95,7 +95,7 @@ public final class Registry implements AutoCloseable {
     }
 
     static RegistryError unsupported() {
-        return new RegistryError(405, "UNSUPPORTED", "That cannot be done here.");
+        return new RegistryError(405, "UNSUPPORTED", "This operation is not supported.");
     }
 
     /// Gives up what was not pushed to its end.

@@ -11,8 +11,8 @@ import network.mycelium.support.http.HttpLimits;
 import network.mycelium.support.http.HttpRequest;
 import network.mycelium.support.http.WebServer;
 
-/// A registry for the programs of this machine, by plain HTTP on its loopback. Whoever may use the machine may use it.
-/// Threading: any.
+/// A registry for programs on this host, over plain HTTP on the loopback interface. Every local user can use it.
+/// Thread-safe.
 public final class RegistryServer implements AutoCloseable {
     /// Answered at once; others wait.
     private static final int AT_ONCE = 32;
@@ -49,7 +49,7 @@ public final class RegistryServer implements AutoCloseable {
             // A page in a browser can have a name of its own lead here.
             Response response = isLocal(http.header("Host").orElse(""))
                     ? registry.apply(request(http))
-                    : new RegistryError(403, "DENIED", "Only programs of this machine are answered here.").response();
+                    : new RegistryError(403, "DENIED", "This registry serves only programs on its own host.").response();
             response.headers().forEach(http::set);
             OutputStream out = http.answer(response.status(), response.length());
             if (!http.isHead() && response.length() > 0) {

@@ -9,7 +9,7 @@ import java.util.Map;
 /// @param path without the query, decoded
 /// @param query decoded; of a name that stands twice the first
 /// @param headers their names in small letters
-/// @param body read once; whoever made the request closes it
+/// @param body can be read once; the creator of the request closes it
 public record Request(
         String method, String path, Map<String, String> query, Map<String, String> headers, InputStream body) {
     /// Empty if it is missing.

@@ -16,7 +16,7 @@ import network.mycelium.containers.images.store.Incoming;
 /// time
 /// for each upload.
 final class Uploads {
-    /// Pushed at once. Whoever begins one more ends the one that was silent for longest.
+    /// The limit of concurrent uploads. A further upload aborts the one that has been idle longest.
     private static final int MAX = 100;
 
     private static final long PATIENCE = Duration.ofHours(1).toNanos();
@@ -58,7 +58,7 @@ final class Uploads {
             // At the end, as the one that was used last.
             Upload upload = uploads.remove(name);
             if (upload == null) {
-                throw new RegistryError(404, "BLOB_UPLOAD_UNKNOWN", "This upload is not known, or was given up.");
+                throw new RegistryError(404, "BLOB_UPLOAD_UNKNOWN", "This upload is unknown or was aborted.");
             }
             upload.used = System.nanoTime();
             uploads.put(name, upload);
@@ -94,7 +94,7 @@ final class Uploads {
         synchronized (upload) {
             remove(name);
             if (!store.keep(upload.blob, digest)) {
-                throw new RegistryError(400, "DIGEST_INVALID", "What was pushed is not what its digest says.");
+                throw new RegistryError(400, "DIGEST_INVALID", "The pushed content does not match its digest.");
             }
         }
     }

@@ -17,7 +17,7 @@ import network.mycelium.files.AtomicFiles;
 /// same
 /// blob twice at once must see to it that one waits.
 final class Blobs {
-    /// What nobody went on with for so long is given up.
+    /// A partial download is deleted after this time without progress.
     private static final Duration PATIENCE = Duration.ofDays(1);
 
     private final Path folder;

@@ -20,7 +20,7 @@ import network.mycelium.containers.images.model.Reference;
 /// Removes what no name leads to, and in need what can be had again. Threading: one collection at a time.
 final class Collector {
     private static final System.Logger LOG = System.getLogger(Collector.class.getName());
-    /// Whoever pushes an image sends its blobs first and its name last.
+    /// A client pushes an image's blobs first and its name last.
     private static final Duration GRACE = Duration.ofHours(1);
     /// Index, manifest, and one more for those that nest them.
     private static final int MAX_DEPTH = 3;
@@ -72,7 +72,7 @@ final class Collector {
             if (freed >= bytes) {
                 return;
             }
-            LOG.log(System.Logger.Level.INFO, "The image {0} makes room for others", named.reference());
+            LOG.log(System.Logger.Level.INFO, "Removing the image {0} to free disk space", named.reference());
             freed += remove(named);
         }
     }

@@ -25,8 +25,8 @@ import network.mycelium.containers.images.unpack.Room;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.files.AtomicFiles;
 
-/// All images of this node, in a folder that one process uses at a time. Each blob in it is what its digest says, and
-/// each unpacked layer is whole. Threading: any.
+/// All images of this node, in a directory that one process uses at a time. Each blob matches its digest, and each
+/// unpacked layer is complete. Thread-safe.
 public final class ImageStore {
     private final Space space;
     private final Blobs blobs;
@@ -45,7 +45,7 @@ public final class ImageStore {
     /// @param quota in bytes, of blobs and unpacked layers together
     public ImageStore(Path home, long quota, UnpackRules rules) throws IOException {
         AtomicFiles.createFolders(home);
-        // Layers have programs in them that give rights to whoever runs them: no other user may reach those.
+        // Layers contain setuid programs, so other users must not reach them.
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
         this.space = new Space(home, quota, this::reclaim);
         this.blobs = new Blobs(home, space);
@@ -208,7 +208,7 @@ public final class ImageStore {
         }
     }
 
-    /// What is done in a folder that is gone afterwards.
+    /// Work in a temporary directory.
     ///
     /// @param <T> what comes of it
     @FunctionalInterface
@@ -217,12 +217,12 @@ public final class ImageStore {
         T run(Path folder, Room room) throws IOException;
     }
 
-    /// Does something in an empty folder of its own, which is deleted then.
+    /// Runs the work in a new, empty directory, and deletes that afterwards.
     public <T> T scratch(ScratchWork<T> work) throws IOException {
         return layers.scratch(work);
     }
 
-    /// A layer as a folder, unpacked if that was not done yet. Pin it first.
+    /// The directory of a layer, which is unpacked if necessary. Pin the layer first.
     ///
     /// @param blob the layer's archive, which is here
     /// @param digest of the archive when it is not packed
@@ -241,7 +241,7 @@ public final class ImageStore {
         return layers.find(digest);
     }
 
-    /// The layer whose folder this is.
+    /// The layer that is unpacked in this directory.
     public Optional<Layer> layer(Path folder) {
         return layers.all().stream()
                 .filter(layer -> layer.folder().equals(folder))

@@ -24,7 +24,7 @@ public final class Incoming implements AutoCloseable {
     private long size;
     private long taken;
 
-    /// @param file goes on where it ends, if it is there; its bytes count already
+    /// @param file is appended to if it exists; its bytes are already counted
     Incoming(Path file, Space space) throws IOException {
         this.file = file;
         this.space = space;
@@ -71,7 +71,7 @@ public final class Incoming implements AutoCloseable {
         }
     }
 
-    /// Begins anew: what came was wrong.
+    /// Restarts the download, because the received bytes were wrong.
     public void restart() throws IOException {
         channel.truncate(0);
         channel.position(0);
@@ -104,7 +104,7 @@ public final class Incoming implements AutoCloseable {
         Files.deleteIfExists(file);
     }
 
-    /// Keeps what came, to go on later.
+    /// Retains the received bytes, so that the download can resume.
     @Override
     public void close() throws IOException {
         channel.close();

@@ -7,7 +7,7 @@ import network.mycelium.containers.images.model.Digest;
 /// An unpacked layer.
 ///
 /// @param digest of its archive when it is not packed
-/// @param folder whose content it is
+/// @param folder the directory with the layer's content
 /// @param bytes on the disk, about
 /// @param opaque whether nothing of the layers below is to be seen
 /// @param used when it was last wanted

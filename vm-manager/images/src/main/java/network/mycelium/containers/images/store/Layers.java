@@ -19,12 +19,13 @@ import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
 import network.mycelium.files.AtomicFiles;
 
-/// Unpacked layers, a folder each, which comes to its place by one rename. They are not synced to the disk, for a layer
-/// has thousands of files: after a restart of the machine, which may have been a power cut, all are unpacked anew.
-/// Threading: any; one thread a layer.
+/// Unpacked layers. Each is a directory that one rename moves into place. A layer has thousands of files, so they are
+/// not synced; all layers are unpacked again after a reboot, which may have been a power cut. Thread-safe, with one
+/// thread per layer.
 final class Layers {
     private static final System.Logger LOG = System.getLogger(Layers.class.getName());
-    /// Half of the digest: a mount names all folders of its layers, and the kernel takes 4,096 characters.
+    /// Half of the digest: a mount lists the directories of all its layers, and the kernel accepts 4,096
+    /// characters.
     private static final int NAME = 32;
 
     private static final String NOTE = ".layer";
@@ -82,7 +83,7 @@ final class Layers {
             layers.put(layer.digest(), layer);
             space.found(layer.bytes());
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            LOG.log(System.Logger.Level.WARNING, "{0} is damaged, so the layer is unpacked anew", note, e);
+            LOG.log(System.Logger.Level.WARNING, "{0} is damaged, so the layer is unpacked again", note, e);
             Files.delete(note);
             Trees.delete(tree);
         }
@@ -129,7 +130,7 @@ final class Layers {
                         .formatted(expected, unpacked.digest()));
             }
             String name = expected.hex().substring(0, NAME);
-            // First the note: a folder without one is not whole.
+            // The note goes first, because a directory without one counts as incomplete.
             AtomicFiles.write(
                     folder.resolve(name + NOTE),
                     "%s%n%d%n%b%n".formatted(expected, unpacked.bytes(), unpacked.opaque()));
@@ -153,7 +154,7 @@ final class Layers {
             if (layers.remove(layer.digest()) == null) {
                 return;
             }
-            // A folder without its note is not whole, so a kill in between leaves nothing that counts.
+            // A directory without its note counts as incomplete, so a crash between the steps is harmless.
             Files.delete(folder.resolve(layer.folder().getFileName() + NOTE));
             Files.move(layer.folder(), gone);
         }

@@ -20,7 +20,7 @@ import network.mycelium.node.command.Json;
 /// registries
 /// that know no better. So it is pushed, pulled and asked for as every image is. Threading: any.
 public final class Referrers {
-    /// Whoever may push could add more without end.
+    /// Without a limit, any client with push access could add referrers indefinitely.
     private static final int MAX = 100;
 
     private final ImageStore store;
@@ -59,7 +59,7 @@ public final class Referrers {
             return;
         }
         if (all.size() >= MAX) {
-            throw new ImageFault("More than %d signatures and notes speak of %s.".formatted(MAX, subject));
+            throw new ImageFault("More than %d signatures and other artifacts refer to %s.".formatted(MAX, subject));
         }
         all.add(artifact);
         byte[] index = write(all, "");

@@ -107,12 +107,12 @@ public final class Signatures {
             return store.document(others.find(Referrers.name(repository, digest)))
                     .parts();
         } catch (ImageFault e) {
-            LOG.log(System.Logger.Level.DEBUG, "Nobody has signatures of {0}", digest, e);
+            LOG.log(System.Logger.Level.DEBUG, "No source has signatures of {0}", digest, e);
             return List.of();
         }
     }
 
-    /// Fetches the signatures of an image that others have, whoever made them, for the nodes that check them.
+    /// Downloads all signatures of an image, from any signer, for the nodes that verify them.
     public void copy(Reference repository, Digest image) throws IOException {
         for (Descriptor artifact : elsewhere(repository, image)) {
             if (signature(repository, artifact, key -> true).isPresent()) {
@@ -153,7 +153,7 @@ public final class Signatures {
                     ? Optional.empty()
                     : Optional.of(Map.entry(key, Files.readAllBytes(signature.get())));
         } catch (ImageFault e) {
-            LOG.log(System.Logger.Level.DEBUG, "{0} is no signature", artifact.digest(), e);
+            LOG.log(System.Logger.Level.DEBUG, "{0} is not a signature", artifact.digest(), e);
             return Optional.empty();
         }
     }

@@ -49,13 +49,13 @@ final class Linux {
             long result = (long) MAKE.invokeExact(
                     state, MAKE_NODE, AT_CURRENT, arena.allocateFrom(file.toString()), type | mode, 0L);
             if (result != 0) {
-                throw new IOException("The system makes no special file %s (error %d): that takes root."
+                throw new IOException("The special file %s cannot be created (error %d): that requires root."
                         .formatted(file, (int) ERROR.get(state, 0L)));
             }
         } catch (IOException | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IOException("The system cannot be called", e);
+            throw new IOException("A system call failed", e);
         }
     }
 
@@ -82,7 +82,7 @@ final class Linux {
         } catch (IOException | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IOException("The system cannot be called", e);
+            throw new IOException("A system call failed", e);
         }
     }
 }

@@ -37,7 +37,7 @@ final class Metered extends FilterInputStream {
             count += n;
         }
         if (count > max) {
-            throw new ImageFault("The layer unpacks to more than %d MiB, which no honest one of its size does."
+            throw new ImageFault("The layer unpacks to more than %d MiB, which exceeds the limit for its compressed size."
                     .formatted(max >> 20));
         }
         return n;

@@ -24,7 +24,7 @@ final class Tree {
 
     private final Path root;
     private final int maxFolders;
-    /// Folders that are there, by their names from the root, each with when it was changed; the root is empty.
+    /// The existing directories with their modification times, by path from the root. The root's path is empty.
     private final Map<String, Long> folders = new HashMap<>();
 
     private boolean opaque;
@@ -51,7 +51,7 @@ final class Tree {
         return parts;
     }
 
-    /// Where something is to be put; the folders above it are made.
+    /// The path for a new entry. Creates its parent directories.
     ///
     /// @param parts not empty
     String place(List<String> parts) throws IOException {
@@ -105,13 +105,13 @@ final class Tree {
         return at;
     }
 
-    /// Makes a folder unless it is there.
+    /// Creates a directory if it does not exist.
     void folder(String place) throws IOException {
         if (folders.containsKey(place)) {
             return;
         }
         if (folders.size() >= maxFolders) {
-            throw new ImageFault("The layer has more than %d folders.".formatted(maxFolders));
+            throw new ImageFault("The layer has more than %d directories.".formatted(maxFolders));
         }
         boolean hid = isHidden(place);
         make(place, Files::createDirectory);
@@ -154,13 +154,13 @@ final class Tree {
         }
     }
 
-    /// Of what the layers below have in a folder nothing is seen.
+    /// Hides the content that lower layers have in a directory.
     void hideBelow(String folder) throws IOException {
         if (folder.isEmpty()) {
-            // Overlayfs always merges the roots, so whoever stacks the layers must leave out those below.
+            // Overlayfs always merges the roots, so the code that stacks the layers must omit the lower ones.
             opaque = true;
         } else if (!Linux.attribute(path(folder), OPAQUE, new byte[] {'y'})) {
-            throw new ImageFault("The file system of %s keeps no attributes, which layers need.".formatted(root));
+            throw new ImageFault("The file system of %s does not support extended attributes, which layers require.".formatted(root));
         }
     }
 
@@ -177,7 +177,7 @@ final class Tree {
         folders.replace(folder, seconds);
     }
 
-    /// Folders get their times back, which making files in them has changed.
+    /// Restores the modification times of directories, which creating their files has changed.
     void finish() throws IOException {
         for (var folder : folders.entrySet()) {
             Files.setLastModifiedTime(path(folder.getKey()), FileTime.fromMillis(folder.getValue() * 1000));

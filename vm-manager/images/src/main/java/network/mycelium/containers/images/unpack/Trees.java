@@ -10,11 +10,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Folders with all that is in them.
+/// Operations on directory trees.
 public final class Trees {
     private Trees() {}
 
-    /// Deletes a file, a link or a folder with everything in it; follows no link. What is not there is fine.
+    /// Deletes a file, link or directory tree without following links. A missing path is not an error.
     public static void delete(Path tree) throws IOException {
         if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             return;
@@ -23,7 +23,7 @@ public final class Trees {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
                 if (!Files.isWritable(folder)) {
-                    // A layer may have folders that their owner cannot write into.
+                    // A layer may have directories that their owner cannot write to.
                     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
                 }
                 return FileVisitResult.CONTINUE;

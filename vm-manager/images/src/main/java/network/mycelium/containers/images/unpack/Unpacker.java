@@ -19,9 +19,8 @@ import network.mycelium.tar.TarEntry;
 import network.mycelium.tar.TarException;
 import network.mycelium.tar.TarReader;
 
-/// Unpacks one layer into a folder that overlayfs takes as a `lowerdir`: what the layer deletes is hidden in
-/// overlayfs's
-/// own form. Owners are kept if this process is root. Threading: one thread a layer.
+/// Unpacks one layer into a `lowerdir` for overlayfs, and records deletions as overlayfs whiteouts. It retains file
+/// owners if this process runs as root. Use one thread per layer.
 public final class Unpacker {
     private static final String HIDES = ".wh.";
     private static final String HIDES_ALL = ".wh..wh..opq";
@@ -54,7 +53,7 @@ public final class Unpacker {
 
     /// @param packed the layer as it is in the image
     /// @param size how many bytes that is
-    /// @param into an empty folder; after a failure anything may be in it, but nothing outside of it was touched
+    /// @param into an empty directory; a failure can leave files in it, but changes nothing outside of it
     /// @throws ImageFault if the layer is damaged, does what no layer may, or there is no room
     public static Unpacked unpack(InputStream packed, long size, Path into, UnpackRules rules, Room room)
             throws IOException {
@@ -108,7 +107,7 @@ public final class Unpacker {
         if (parts.getLast().equals(HIDES_ALL)) {
             tree.hideBelow(place.substring(0, Math.max(0, name - 1)));
         } else if (hidden.isEmpty() || ".".equals(hidden) || "..".equals(hidden)) {
-            throw new ImageFault("The layer deletes \"%s\", which is no file.".formatted(hidden));
+            throw new ImageFault("The layer deletes \"%s\", which is not a file.".formatted(hidden));
         } else if (!hidden.startsWith(HIDES)) {
             // Those others were notes of another file system for itself.
             tree.hide(place.substring(0, name) + hidden);
@@ -161,7 +160,7 @@ public final class Unpacker {
         }
         Path from = tree.path(old);
         if (!Files.exists(from, LinkOption.NOFOLLOW_LINKS) || Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
-            throw new ImageFault("The layer has \"%s\" as a link to \"%s\", which is no file of it."
+            throw new ImageFault("The layer has \"%s\" as a link to \"%s\", which is not one of its files."
                     .formatted(entry.name(), entry.link()));
         }
         try {
@@ -188,7 +187,7 @@ public final class Unpacker {
         long modified = Math.clamp(entry.modified(), 0, MAX_TIME);
         boolean folder = entry.type() == TarEntry.Type.FOLDER;
         int mode = rules.privileges() || folder ? entry.mode() : entry.mode() & ~SETS_IDS;
-        // Who is not root must be able to write into the folders while they are filled, and to delete them.
+        // An unprivileged process must be able to fill and delete the directories.
         Files.setAttribute(path, "unix:mode", folder && !root ? mode | 0700 : mode);
         if (folder) {
             tree.changed(place, modified);

@@ -1,2 +1,2 @@
-/// Layers become folders, whatever their archives try.
+/// Unpacks untrusted layer archives into directories.
 package network.mycelium.containers.images.unpack;

@@ -121,7 +121,7 @@ class MemberImagesTest {
             Delimited.read(in, ImageRequest.MAX_SIZE);
             out.write(Delimited.frame(ImageAnswer.BUSY.write()));
         });
-        assertThatThrownBy(() -> members.find(WEB)).hasMessageContaining("too much to do");
+        assertThatThrownBy(() -> members.find(WEB)).hasMessageContaining("is busy");
     }
 
     @Test

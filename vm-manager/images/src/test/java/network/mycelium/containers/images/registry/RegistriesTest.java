@@ -145,7 +145,7 @@ class RegistriesTest {
         byte[] other = BLOB.clone();
         other[7]++;
         on("/v2/a/web/blobs/", exchange -> send(exchange, 200, other));
-        assertThatThrownBy(() -> fetcher.fetch(name(), LAYER)).hasMessageContaining("not what its digest says");
+        assertThatThrownBy(() -> fetcher.fetch(name(), LAYER)).hasMessageContaining("does not match its digest");
         assertThat(store.blob(LAYER.digest())).isEmpty();
         assertThat(store.used()).isZero();
     }
@@ -181,7 +181,7 @@ class RegistriesTest {
             send(exchange, 307, new byte[0]);
         });
         assertThatThrownBy(() -> fetcher.fetch(name(), LAYER))
-                .hasMessageContaining("example.com is not reached by TLS");
+                .hasMessageContaining("example.com does not use TLS");
     }
 
     @Test
@@ -193,7 +193,7 @@ class RegistriesTest {
                         403,
                         "{\"errors\":[{\"code\":\"DENIED\",\"message\":\"go \\u001b[2Jaway\"}]}".getBytes(UTF_8)));
         assertThatThrownBy(() -> fetcher.find(name()))
-                .hasMessageContaining("does not let this node in")
+                .hasMessageContaining("denied access")
                 .hasMessageContaining("(go  [2Jaway)");
     }
 

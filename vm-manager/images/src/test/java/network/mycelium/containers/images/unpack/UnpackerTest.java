@@ -132,9 +132,9 @@ class UnpackerTest {
     @Test
     void hard_links_lead_to_files_of_the_layer_alone() {
         refused(new TarMaker().link("a", "../secret"), "leads out");
-        refused(new TarMaker().link("a", home.resolve("secret").toString()), "no file of it");
+        refused(new TarMaker().link("a", home.resolve("secret").toString()), "not one of its files");
         refused(new TarMaker().symlink("up", "..").link("a", "up/secret"), "leads out");
-        refused(new TarMaker().folder("f").link("a", "f"), "no file of it");
+        refused(new TarMaker().folder("f").link("a", "f"), "not one of its files");
         refused(new TarMaker().link("a", ""), "nothing");
     }
 
@@ -152,7 +152,7 @@ class UnpackerTest {
             many.file("f" + i, "");
         }
         refused(many, "more than 100 files");
-        refused(new TarMaker().folder("a/b/c/d/e/f/g/h/i/j/k/l/m/n/o/p/q/r/s/t/u"), "more than 20 folders");
+        refused(new TarMaker().folder("a/b/c/d/e/f/g/h/i/j/k/l/m/n/o/p/q/r/s/t/u"), "more than 20 directories");
 
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
@@ -172,7 +172,7 @@ class UnpackerTest {
                 out.write(new byte[1 << 20]);
             }
         }
-        assertThatThrownBy(() -> unpack(packed.toByteArray(), FEW)).hasMessageContaining("no honest one");
+        assertThatThrownBy(() -> unpack(packed.toByteArray(), FEW)).hasMessageContaining("exceeds the limit for its compressed size");
     }
 
     @Test
@@ -255,8 +255,8 @@ class UnpackerTest {
 
     @Test
     void a_layer_hides_no_names_that_are_none() {
-        refused(new TarMaker().file("a/.wh...", ""), "no file");
-        refused(new TarMaker().file(".wh.", ""), "no file");
+        refused(new TarMaker().file("a/.wh...", ""), "not a file");
+        refused(new TarMaker().file(".wh.", ""), "not a file");
     }
 
     @Test

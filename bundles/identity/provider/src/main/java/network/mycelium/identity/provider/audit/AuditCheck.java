@@ -117,7 +117,7 @@ public final class AuditCheck implements ProtocolHandler, MetricSource {
                 found.add(heads.read(own, envelope));
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "{0} does not say what it heard: {1}", connection.peer(), e.getMessage());
+            LOG.log(Level.WARNING, "{0} did not report its audit heads: {1}", connection.peer(), e.getMessage());
         }
         return found;
     }

@@ -31,8 +31,8 @@ import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
 
-/// The keys to sealed contents: from the statement, from what this node was given before, or from another reader. Any
-/// reader gives them to any other, so nobody has to be there for those who come later. Thread-safe.
+/// Finds the key of a sealed content: in the statement, among the keys received earlier, or from another reader. Any
+/// reader shares the key with any other, so the author need not be online for later readers. Thread-safe.
 public final class ContentKeys implements ProtocolHandler, MetricSource {
     public static final String PROTOCOL = "/mycelium/sealed/1.0.0";
     private static final Logger LOG = System.getLogger(ContentKeys.class.getName());
@@ -115,7 +115,7 @@ public final class ContentKeys implements ProtocolHandler, MetricSource {
                     return secret;
                 }
             } catch (IOException | IllegalArgumentException e) {
-                LOG.log(Level.DEBUG, "{0} gives no key: {1}", reader, e.toString());
+                LOG.log(Level.DEBUG, "{0} did not provide the key: {1}", reader, e.toString());
             }
         }
         return Optional.empty();

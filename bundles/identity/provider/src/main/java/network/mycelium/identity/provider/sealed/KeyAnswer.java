@@ -5,7 +5,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// The key to a content for who asked: `KeyAnswer` of `sealed.proto`.
 ///
-/// @param sealed empty if there is no key for the caller
+/// @param sealed empty if there is no key for the requester
 record KeyAnswer(byte[] sealed) {
     static final KeyAnswer NONE = new KeyAnswer(new byte[0]);
 
