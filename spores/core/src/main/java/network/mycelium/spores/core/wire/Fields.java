@@ -64,20 +64,11 @@ public final class Fields {
 
     /// Each value of a repeated field, in order.
     public <T> List<T> all(int field, Function<byte[], T> read) {
-        return repeated(field, in -> read.apply(in.bytes()));
-    }
-
-    /// Each value of a repeated field of text, in order.
-    public List<String> texts(int field) {
-        return repeated(field, ProtoReader::utf8);
-    }
-
-    private <T> List<T> repeated(int field, Function<ProtoReader, T> read) {
         List<T> values = new ArrayList<>();
         var in = new ProtoReader(message);
         for (int next = in.next(); next != 0; next = in.next()) {
             if (next == field) {
-                values.add(read.apply(in));
+                values.add(read.apply(in.bytes()));
             }
         }
         return values;
