@@ -48,8 +48,8 @@ public final class StrictParser<M extends Message> {
     public StrictParser<M> limit(Descriptor message, String field, int maxValues) {
         FieldDescriptor limited = message.findFieldByName(field);
         if (limited == null || !limited.isRepeated() || limited.isPackable()) {
-            throw new IllegalArgumentException("%s.%s is not a repeated field of messages, strings or bytes"
-                    .formatted(message.getName(), field));
+            throw new IllegalArgumentException(
+                    "%s.%s is not a repeated field of messages, strings or bytes".formatted(message.getName(), field));
         }
         Map<FieldDescriptor, Integer> all = new HashMap<>(limits);
         all.put(limited, maxValues);

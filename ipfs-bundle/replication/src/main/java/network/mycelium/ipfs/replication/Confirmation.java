@@ -54,7 +54,10 @@ final class Confirmation {
             gossip.publish();
             if (level == Consistency.CAUSAL) {
                 Set<PeerId> told = ConcurrentHashMap.newKeySet();
-                await(until, () -> tell(root, told, until), () -> "these members have not confirmed it: " + others(told));
+                await(
+                        until,
+                        () -> tell(root, told, until),
+                        () -> "these members have not confirmed it: " + others(told));
             } else if (level == Consistency.STRONG) {
                 await(until, () -> shortage(root) <= 0, () -> missing(root));
             }
@@ -87,7 +90,9 @@ final class Confirmation {
     private void await(long until, BooleanSupplier done, Reason reason) throws IOException, InterruptedException {
         for (long count = signal.count(); !done.getAsBoolean(); count = signal.count()) {
             if (System.nanoTime() - until >= 0) {
-                throw new IOException("The content is stored here and replication continues, but it was not confirmed in time: " + reason.text());
+                throw new IOException(
+                        "The content is stored here and replication continues, but it was not confirmed in time: "
+                                + reason.text());
             }
             signal.await(count, STEP);
         }

@@ -115,7 +115,8 @@ final class Explainer {
             return "selected, and still downloading";
         }
         if (held.pinned()) {
-            return "pinned there by a user" + (rule.allows(peer) ? "" : ", although a placement rule excludes the node");
+            return "pinned there by a user"
+                    + (rule.allows(peer) ? "" : ", although a placement rule excludes the node");
         }
         if (root.wanted().isEmpty()) {
             return "no longer pinned: the replica will be removed";

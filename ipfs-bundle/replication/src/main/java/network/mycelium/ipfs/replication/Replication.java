@@ -258,7 +258,12 @@ public final class Replication implements AutoCloseable {
                     controller.answered(peer, roots.get(i), outcomes.get(i));
                 }
             } catch (IOException e) {
-                LOG.log(Level.INFO, "The request to {0} about {1} replicas failed: {2}", peer, roots.size(), e.getMessage());
+                LOG.log(
+                        Level.INFO,
+                        "The request to {0} about {1} replicas failed: {2}",
+                        peer,
+                        roots.size(),
+                        e.getMessage());
             } finally {
                 asking.remove(peer);
             }

@@ -331,7 +331,8 @@ public final class Images implements AutoCloseable {
     }
 
     private Descriptor described(Image image) throws IOException {
-        return store.described(image.reference()).orElseThrow(() -> new ImageFault("The image is no longer on this node."));
+        return store.described(image.reference())
+                .orElseThrow(() -> new ImageFault("The image is no longer on this node."));
     }
 
     /// What says what to do stays as it is; of the rest the reason is told.

@@ -50,7 +50,8 @@ final class EvidenceCodec {
             }
         }
         if (what.length() > Evidence.MAX_WORDS || time < 0) {
-            throw new IllegalArgumentException("The evidence has a description that is too long, or a time before 1970");
+            throw new IllegalArgumentException(
+                    "The evidence has a description that is too long, or a time before 1970");
         }
         return new Evidence(
                 PeerId.parse(subject),

@@ -48,7 +48,8 @@ class PublisherPolicyTest {
     @Test
     void a_publisher_under_the_bound_is_refused_until_its_components_proved_good() {
         PublisherPolicy policy = policy("market*=0.3");
-        assertThat(policy.objection(SIGNED).orElseThrow()).contains("has the trust score 0.2", "needs 0.30", "trust why");
+        assertThat(policy.objection(SIGNED).orElseThrow())
+                .contains("has the trust score 0.2", "needs 0.30", "trust why");
         var ref = new BundleRef(
                 "org.market", "1.0.0", "", 1, URI.create("file:x"), Optional.of(PUBLISHER), "", "", List.of());
         var record = new PublisherRecord(

@@ -99,8 +99,8 @@ public final class LocalReplicas {
         public Block get(Cid cid) throws IOException {
             Block block = source.get(cid);
             if (left.addAndGet(-block.data().length) < 0) {
-                throw new IOException(
-                        "%s is larger than the %,d bytes that its owner declared, so it is not stored".formatted(root, most));
+                throw new IOException("%s is larger than the %,d bytes that its owner declared, so it is not stored"
+                        .formatted(root, most));
             }
             return block;
         }

@@ -51,7 +51,6 @@ public enum StorageClass {
                 .filter(known -> known.text().equals(text.toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "Invalid storage class %s: expected critical, sensitive, standard or public"
-                                .formatted(text)));
+                        "Invalid storage class %s: expected critical, sensitive, standard or public".formatted(text)));
     }
 }

@@ -222,7 +222,8 @@ final class Messages {
     }
 
     private static Changes changes(CoordinationProto.Changes in) {
-        return new Changes(in.getEventsList().stream().map(Messages::event).toList(), in.getRevision(), in.getCompacted());
+        return new Changes(
+                in.getEventsList().stream().map(Messages::event).toList(), in.getRevision(), in.getCompacted());
     }
 
     private static Event event(CoordinationProto.Event in) {

@@ -44,8 +44,8 @@ final class Web {
         URI location() throws IOException {
             try {
                 return URI.create(connection.getURL().toString())
-                        .resolve(
-                                new URI(header("Location").orElseThrow(() -> new IOException("it sent no Location header"))));
+                        .resolve(new URI(
+                                header("Location").orElseThrow(() -> new IOException("it sent no Location header"))));
             } catch (URISyntaxException | IllegalArgumentException e) {
                 throw new IOException("it sent an invalid Location header", e);
             }

@@ -49,7 +49,8 @@ public final class RegistryServer implements AutoCloseable {
             // A page in a browser can have a name of its own lead here.
             Response response = isLocal(http.header("Host").orElse(""))
                     ? registry.apply(request(http))
-                    : new RegistryError(403, "DENIED", "This registry serves only programs on its own host.").response();
+                    : new RegistryError(403, "DENIED", "This registry serves only programs on its own host.")
+                            .response();
             response.headers().forEach(http::set);
             OutputStream out = http.answer(response.status(), response.length());
             if (!http.isHead() && response.length() > 0) {

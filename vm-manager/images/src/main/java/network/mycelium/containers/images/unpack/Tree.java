@@ -160,7 +160,8 @@ final class Tree {
             // Overlayfs always merges the roots, so the code that stacks the layers must omit the lower ones.
             opaque = true;
         } else if (!Linux.attribute(path(folder), OPAQUE, new byte[] {'y'})) {
-            throw new ImageFault("The file system of %s does not support extended attributes, which layers require.".formatted(root));
+            throw new ImageFault("The file system of %s does not support extended attributes, which layers require."
+                    .formatted(root));
         }
     }
 

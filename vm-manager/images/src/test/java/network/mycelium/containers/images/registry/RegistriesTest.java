@@ -180,8 +180,7 @@ class RegistriesTest {
             exchange.getResponseHeaders().set("Location", "http://example.com/far");
             send(exchange, 307, new byte[0]);
         });
-        assertThatThrownBy(() -> fetcher.fetch(name(), LAYER))
-                .hasMessageContaining("example.com does not use TLS");
+        assertThatThrownBy(() -> fetcher.fetch(name(), LAYER)).hasMessageContaining("example.com does not use TLS");
     }
 
     @Test

@@ -172,7 +172,8 @@ class UnpackerTest {
                 out.write(new byte[1 << 20]);
             }
         }
-        assertThatThrownBy(() -> unpack(packed.toByteArray(), FEW)).hasMessageContaining("exceeds the limit for its compressed size");
+        assertThatThrownBy(() -> unpack(packed.toByteArray(), FEW))
+                .hasMessageContaining("exceeds the limit for its compressed size");
     }
 
     @Test
