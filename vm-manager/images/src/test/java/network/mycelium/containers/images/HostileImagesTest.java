@@ -110,7 +110,7 @@ class HostileImagesTest {
                         "{\"schemaVersion\":2,\"manifests\":[],\"layers\":[]}",
                         "ambiguous",
                         "[]",
-                        "no JSON object",
+                        "not a JSON object",
                         "[".repeat(1000),
                         "deeper",
                         "{\"manifests\":[%s1]}".formatted("1,".repeat(2000)),

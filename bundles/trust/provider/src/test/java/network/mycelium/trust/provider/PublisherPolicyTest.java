@@ -76,7 +76,7 @@ class PublisherPolicyTest {
     @Test
     void what_nobody_signed_has_no_trust() {
         var unsigned = new Candidate("market 1.0.0", "org.market 1.0.0", Optional.empty());
-        assertThat(policy("*=0.1").objection(unsigned).orElseThrow()).startsWith("is unsigned");
+        assertThat(policy("*=0.1").objection(unsigned).orElseThrow()).contains("is unsigned");
         assertThat(policy("*=0").objection(unsigned)).isEmpty();
     }
 

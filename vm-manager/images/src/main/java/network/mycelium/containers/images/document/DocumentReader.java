@@ -40,8 +40,7 @@ public final class DocumentReader {
     private static Document document(Fields fields, String type) throws ImageFault {
         String own = fields.text("mediaType", "");
         if (fields.has("fsLayers") || number(fields, "schemaVersion", 2) != 2) {
-            throw new ImageFault(
-                    "The image uses Docker's obsolete schema 1. Push it again with a current tool.");
+            throw new ImageFault("The image uses Docker's obsolete schema 1. Push it again with a current tool.");
         }
         boolean index = fields.has("manifests");
         boolean manifest = fields.has("layers") || fields.has("config");
