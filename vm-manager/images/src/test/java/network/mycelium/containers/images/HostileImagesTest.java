@@ -114,7 +114,7 @@ class HostileImagesTest {
                         "[".repeat(1000),
                         "deeper",
                         "{\"manifests\":[%s1]}".formatted("1,".repeat(2000)),
-                        "at most",
+                        "more than 1000",
                         "{\"a\":1,\"a\":2}",
                         "twice")
                 .entrySet()) {
