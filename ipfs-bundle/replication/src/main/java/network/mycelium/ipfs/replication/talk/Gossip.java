@@ -18,7 +18,7 @@ import network.mycelium.support.gossip.AntiEntropy;
 import network.mycelium.support.gossip.AntiEntropy.Limits;
 import network.mycelium.support.gossip.AntiEntropy.Result;
 
-/// Brings pages to others: news at once, whatever that missed by comparisons. Safe from any thread.
+/// Pushes new pages to other members at once, and repairs missed ones by anti-entropy. Thread-safe.
 public final class Gossip {
     /// Who is told of this node's own news, and of others'.
     private static final int OWN = 8;
@@ -51,7 +51,7 @@ public final class Gossip {
         return silent.getOrDefault(peer, 0) < 2;
     }
 
-    /// Somebody showed that he is there.
+    /// Records that a peer is reachable.
     public void heard(PeerId peer) {
         silent.remove(peer);
     }

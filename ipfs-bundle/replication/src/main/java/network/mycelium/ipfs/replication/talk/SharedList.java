@@ -26,11 +26,11 @@ import network.mycelium.storage.Log;
 import network.mycelium.support.rate.TokenBuckets;
 
 /// The pages of all members on this node: what it tells itself, and what it heard. Its own are on the disk before
-/// anybody is told of them. Safe from any thread; calls may wait for the disk.
+/// anybody is told of them. Thread-safe; calls may block on the disk.
 public final class SharedList {
     private static final Logger LOG = System.getLogger(SharedList.class.getName());
     private static final byte[] NO_TYPE = {};
-    /// Of the log, from which on it is written anew if most of it is old.
+    /// The log is compacted from this size on, if most of it is obsolete.
     private static final long SMALL = 4 << 20;
     private static final int BATCH = 1 << 20;
 
@@ -102,7 +102,7 @@ public final class SharedList {
         return question.apply(own);
     }
 
-    /// Signs what this node has to tell anew, and writes it with all that others told since the last time.
+    /// Signs this node's changed pages, and stores them with the pages received since the last call.
     ///
     /// @return envelopes, for others; they are on the disk
     public List<byte[]> publish() {
