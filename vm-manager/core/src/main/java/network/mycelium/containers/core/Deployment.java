@@ -3,7 +3,6 @@ package network.mycelium.containers.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.containers.core.document.Document;
 
 /// What somebody wants to run: one image in a number of containers, which are one service. Made by [Document], which
 /// checks it.

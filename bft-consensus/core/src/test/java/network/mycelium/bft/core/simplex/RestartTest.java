@@ -142,7 +142,9 @@ class RestartTest {
         peer.sent.clear();
         peer.hears(3, new Standing(3, 2));
         peer.hears(3, new Standing(3, 2));
-        assertThat(peer.sent).filteredOn(sent -> Votes.isReminder(sent.message())).hasSize(1);
+        assertThat(peer.sent)
+                .filteredOn(sent -> Votes.isReminder(sent.message()))
+                .hasSize(1);
 
         var caughtUp = new Lone();
         caughtUp.hears(1, Lone.decided(1, 2));

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.containers.provider.driver.TaskReport;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.node.login.LoginPlace.Screen;

@@ -2,7 +2,6 @@ package network.mycelium.spores.core.raft.message;
 
 import java.util.List;
 import network.mycelium.spores.core.raft.log.Entry;
-import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 
 /// What nodes say to each other.
