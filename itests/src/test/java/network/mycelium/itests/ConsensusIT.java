@@ -158,7 +158,7 @@ class ConsensusIT {
         all.get(3).kill();
         await().atMost(SOON)
                 .untilAsserted(
-                        () -> assertThat(founder.send("node", "health").err()).contains("decisions take 3"));
+                        () -> assertThat(founder.send("node", "health").err()).contains("a decision requires 3"));
         network.amend(all.subList(0, 2), "rule", "directive,exclusion", "1");
         direct(founder, "weather");
         awaitVersion(all.subList(0, 2), "1.0.0");

@@ -129,7 +129,7 @@ class SporeRecoveryIT {
             NodeProcess restored = network.node(name(founder));
             restored.send("network", "alone").ok();
             await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(health(restored)).contains("none of its members"));
+                    .untilAsserted(() -> assertThat(health(restored)).contains("no member of the Raft group"));
 
             assertThat(restored.send("spore", "force", "--yes").err()).contains("all keys would be lost");
             assertThat(restored.send("spore", "force", "--empty").err()).contains("Nothing was changed");

@@ -19,7 +19,7 @@ import org.osgi.annotation.versioning.ProviderType;
 ///
 /// Begin your keys with your capability's name and a slash.
 ///
-/// Threading: safe from any thread. Calls block, [#TIMEOUT] at most if nothing else is asked for; an interrupt
+/// Thread-safe. Calls block, [#TIMEOUT] at most if nothing else is asked for; an interrupt
 /// ends them, and stays set.
 @ProviderType
 public interface Coordination {
@@ -32,7 +32,7 @@ public interface Coordination {
     /// Keys as they were at one moment.
     ///
     /// @param keys in their order
-    /// @param revision of the store; [#watch] goes on from there
+    /// @param revision of the store; [#watch] continues from it
     /// @param more whether the range has further keys: ask from behind the last one
     /// @param age empty if nothing newer was there. Else how long ago the answering node last heard that it has
     ///     all

@@ -8,7 +8,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// The life of a client, as all nodes see it: keys, locks and elections that are bound to it end with it. It is renewed
 /// until it is closed. If this node is cut off for longer than the session's life, the session ends.
 ///
-/// Threading: safe from any thread; calls block as those of [Coordination].
+/// Thread-safe; calls block as those of [Coordination].
 @ProviderType
 public interface Session extends AutoCloseable {
     /// By which [KeyValue#session()] names it.
@@ -30,9 +30,9 @@ public interface Session extends AutoCloseable {
     ///
     /// @param name the same on all nodes
     /// @param value what others are told of the holder, such as its address
-    /// @param patience how long to wait for those before; a session asks for a name once at a time
+    /// @param timeout how long to wait for earlier holders; a session has at most one request for each name
     /// @throws CoordinationException HELD if others have it for longer than that; this session waits no more then
-    Lock lock(String name, byte[] value, Duration patience) throws CoordinationException;
+    Lock lock(String name, byte[] value, Duration timeout) throws CoordinationException;
 
     /// Ends it with all that is bound to it. If the group is not reached, the session ends there by its time. Closing
     /// twice does nothing.

@@ -15,7 +15,7 @@ public interface Watch {
     /// @return nothing if there were none in this time
     /// @throws CoordinationException COMPACTED if some changes are forgotten: read the range, and watch from there.
     ///     UNAVAILABLE if the group is not reached: ask again, and nothing is missed
-    List<Event> next(Duration patience) throws CoordinationException;
+    List<Event> next(Duration timeout) throws CoordinationException;
 
     /// Up to which revision all was told.
     long revision();

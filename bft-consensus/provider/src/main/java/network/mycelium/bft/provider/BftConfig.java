@@ -9,19 +9,21 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String PID = "network.mycelium.bft";
 
     @AttributeDefinition(
-            description = "Kinds of statement to which this validator says yes by itself where an operator proposes"
-                    + " something, such as directive; none: its people vote on all (bft vote)")
+            description = "Kinds of statement that this validator approves automatically when an operator"
+                    + " proposes them, such as directive. If empty, its operator votes on each proposal"
+                    + " (bft vote)")
     String[] approve() default {};
 
     @AttributeDefinition(
-            description = "The least trust in that operator, as the lower bound that `trust list` shows, such as 0.4;"
-                    + " where it is less, people vote. 0 asks for none, more takes the component trust",
+            description = "Minimum trust in the proposer for automatic approval, as the lower bound in"
+                    + " `trust list`, such as 0.4. Below it, the operator votes. A value above 0"
+                    + " requires the component trust",
             min = "0",
             max = "1")
     double approve_trust() default 0;
 
     @AttributeDefinition(
-            description = "Whether it has validators excluded that were proved to have lied, and says yes where others"
-                    + " ask for that")
+            description = "Whether this validator proposes and approves the exclusion of validators that"
+                    + " provably equivocated")
     boolean exclude_liars() default true;
 }

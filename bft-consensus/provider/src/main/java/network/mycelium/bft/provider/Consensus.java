@@ -16,8 +16,8 @@ import network.mycelium.bft.core.ledger.Operation.Propose;
 import network.mycelium.bft.core.ledger.Operation.Vote;
 import network.mycelium.bft.core.ledger.Outcome;
 import network.mycelium.bft.core.ledger.Outcome.Code;
+import network.mycelium.bft.provider.decision.EquivocationLog;
 import network.mycelium.bft.provider.decision.EquivocationReporter;
-import network.mycelium.bft.provider.decision.Lies;
 import network.mycelium.bft.provider.decision.OpenVotes;
 import network.mycelium.bft.provider.decision.RefusalLog;
 import network.mycelium.bft.provider.decision.TrustThreshold;
@@ -55,7 +55,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// This node's part in what its network's validators decide, while it belongs to one. Safe from any thread.
+/// This node's part in what its network's validators decide, while it belongs to one. Thread-safe.
 @Component(
         service = {Consensus.class, ReplicatedLedger.class, QuorumEngine.class, StatusLine.class},
         configurationPid = BftConfig.PID)
@@ -63,7 +63,7 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedger {
     private final Charters charters;
     private final VotePolicy judge;
-    private final Lies lies;
+    private final EquivocationLog lies;
     private final RefusalLog refusals;
     private final Quorum quorum;
     private final EquivocationReporter reporter;
@@ -101,7 +101,7 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
                 charters,
                 new TrustThreshold(host.id(), config.approve_trust(), () -> Optional.ofNullable(trust)));
         this.judge = new VotePolicy(members, signatures, excludesLiars, Arrays.asList(config.approve()));
-        this.lies = new Lies(stores.log("lies", new Log.Options(4L << 20)));
+        this.lies = new EquivocationLog(stores.log("lies", new Log.Options(4L << 20)));
         this.reporter =
                 new EquivocationReporter(Key.of(host.id()), lies, identity, statements, decisions, Engine::millis);
         this.reports = new VoteReports(host.id());
@@ -170,7 +170,7 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
         return engine.part().map(Part::ledger);
     }
 
-    /// Why it takes no part, or cannot go on; empty if all is well.
+    /// Why this node does not participate or cannot continue; empty if it is healthy.
     @Override
     public String why() {
         return engine.why();
@@ -194,7 +194,7 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
         return refusals;
     }
 
-    public Lies lies() {
+    public EquivocationLog lies() {
         return lies;
     }
 
@@ -205,13 +205,15 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
 
     private Outcome ask(Operation operation) throws IdentityException {
         if (engine.part().isEmpty()) {
-            throw new IdentityException(Kind.STATE, "Nothing is decided now: %s.".formatted(engine.why()));
+            throw new IdentityException(Kind.STATE, "Consensus is unavailable: %s.".formatted(engine.why()));
         }
         try {
-            return submit(operation).get(Requests.PATIENCE.toSeconds() + 1, TimeUnit.SECONDS);
+            return submit(operation).get(Requests.TIMEOUT.toSeconds() + 1, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new IdentityException(
-                    Kind.UNREACHABLE, "The validators have not answered (`bft status`): it may still come about.", e);
+                    Kind.UNREACHABLE,
+                    "The validators did not respond in time. The request may still succeed; see `bft status`.",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IdentityException(Kind.STATE, "The thread was interrupted", e);
@@ -226,11 +228,12 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
                     Kind.STATE,
                     switch (outcome.code()) {
                         case OUTRANKED ->
-                            "The validators have decided something newer about that: look again, and say it anew.";
-                        case REFUSED -> "The validators have refused this very statement.";
-                        case FULL -> "So much is voted on already that there is no room for this (`bft votes`).";
+                            "The validators have accepted a newer statement on this subject. Check the"
+                                    + " current state, then retry.";
+                        case REFUSED -> "The validators have already rejected this statement.";
+                        case FULL -> "Too many proposals are open. Retry when some are decided; see `bft votes`.";
                         default ->
-                            "The validators do not vote on that (%s): say it again, and see `bft status` if it stays so."
+                            "The validators did not open a vote (%s). Retry, and see `bft status` if it fails again."
                                     .formatted(outcome.code());
                     });
         }
@@ -240,7 +243,8 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
     public void vote(String document, boolean yes) throws IdentityException {
         if (engine.part().filter(Part::votes).isEmpty()) {
             throw new IdentityException(
-                    Kind.DENIED, "This node has no vote: it is no validator, or lost its journal (`bft status`).");
+                    Kind.DENIED,
+                    "This node cannot vote: it is not a validator, or it lost its journal. See `bft status`.");
         }
         OpenVotes votes = votes(engine.part().orElseThrow());
         Hash hash = votes.current(Hash.parse(document));

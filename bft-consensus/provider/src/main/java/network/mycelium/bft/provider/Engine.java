@@ -17,7 +17,7 @@ import network.mycelium.bft.core.ledger.Request;
 import network.mycelium.bft.core.vote.Evidence;
 import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.core.vote.Validators;
-import network.mycelium.bft.provider.decision.Lies;
+import network.mycelium.bft.provider.decision.EquivocationLog;
 import network.mycelium.bft.provider.decision.OpenVotes;
 import network.mycelium.bft.provider.decision.ProposalSubmitter;
 import network.mycelium.bft.provider.decision.RefusalLog;
@@ -40,7 +40,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.support.loop.ControlLoop;
 
 /// Does what a node has to do for the consensus: a thread looks after it once a second, and whenever something changes.
-/// Safe from any thread.
+/// Thread-safe.
 final class Engine implements EpochKeeper.Listener, AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(1);
     /// Of a node that looks on and waits for an answer.
@@ -57,7 +57,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
     private final Requests requests;
     private final RequestExchange exchange;
     private final ProposalSubmitter submitter;
-    private final Lies lies;
+    private final EquivocationLog lies;
     private final RefusalLog refusals;
     private final LapseWatch lapses;
     private final BiConsumer<Part, OpenVotes> duties;
@@ -72,7 +72,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
             Quorum quorum,
             EpochLogs logs,
             VotePolicy judge,
-            Lies lies,
+            EquivocationLog lies,
             RefusalLog refusals,
             Admitted admitted,
             FenceTerm term,

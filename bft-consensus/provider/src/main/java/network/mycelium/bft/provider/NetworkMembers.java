@@ -10,7 +10,7 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
-/// Who may do what with the validators. Safe from any thread.
+/// Who may do what with the validators. Thread-safe.
 ///
 /// @param relied on which operators this validator relies
 record NetworkMembers(NetworkIdentity identity, Charters charters, Predicate<PeerId> relied)

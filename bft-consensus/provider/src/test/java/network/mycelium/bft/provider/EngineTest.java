@@ -219,7 +219,7 @@ class EngineTest {
         }
         for (TestNodes.Node node : nodes.all()) {
             assertThat(node.engine.part().orElseThrow().validator().stopped()).isEmpty();
-            assertThat(node.lies.all()).allMatch(lie -> lie.liar().equals(Key.of(TestNodes.peer(4))));
+            assertThat(node.lies.all()).allMatch(lie -> lie.validator().equals(Key.of(TestNodes.peer(4))));
         }
     }
 

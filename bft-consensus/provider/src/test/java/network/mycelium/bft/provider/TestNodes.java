@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import network.mycelium.bft.core.Votes;
 import network.mycelium.bft.core.vote.Signatures;
-import network.mycelium.bft.provider.decision.Lies;
+import network.mycelium.bft.provider.decision.EquivocationLog;
 import network.mycelium.bft.provider.decision.RefusalLog;
 import network.mycelium.bft.provider.decision.VotePolicy;
 import network.mycelium.bft.provider.epoch.EpochLogs;
@@ -72,7 +72,7 @@ final class TestNodes implements AutoCloseable {
     final class Node implements Quorum, AutoCloseable {
         final int number;
         final VotePolicy judge;
-        final Lies lies;
+        final EquivocationLog lies;
         final RefusalLog refusals;
         final Engine engine;
         volatile boolean objects;
@@ -85,7 +85,7 @@ final class TestNodes implements AutoCloseable {
             this.stores = TestStores.in(folder.resolve("node" + number), BUNDLE);
             Signatures signatures = new EnvelopeSignatures(new NodeEnvelopes(Votes.key(number)));
             this.judge = new VotePolicy(new Everybody(), signatures, true, List.of("publisher"));
-            this.lies = new Lies(stores.stores().log("lies", Log.Options.DEFAULT));
+            this.lies = new EquivocationLog(stores.stores().log("lies", Log.Options.DEFAULT));
             this.refusals = new RefusalLog(stores.stores().log("refusals", RefusalLog.OPTIONS));
             this.engine = new Engine(
                             host,

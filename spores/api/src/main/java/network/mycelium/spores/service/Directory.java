@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Which node offers which service. Each bundle has a service object of its own, and what it registered goes
-/// when it stops. It is there while the node belongs to a network. Safe from any thread.
+/// when it stops. It is there while the node belongs to a network. Thread-safe.
 ///
 /// Each node signs what it offers and tells it to all; look-ups are answered from memory. A node that is set to
 /// keep no records of others (`records=0`) asks some of them instead, for 3 s at most, and while none answers
@@ -70,7 +70,7 @@ public interface Directory {
         }
         throw last != null
                 ? last
-                : new IOException("Nobody offers the service %s now; `spore services` shows those that there are"
+                : new IOException("No member offers the service %s; `spore services` lists the available services"
                         .formatted(name));
     }
 }

@@ -2,7 +2,7 @@ package network.mycelium.spores.service;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/// A service that this node offers, until this is closed or its bundle stops. Safe from any thread.
+/// A service that this node offers, until this is closed or its bundle stops. Thread-safe.
 @ProviderType
 public interface Registration extends AutoCloseable {
     /// Tells the others how it stands with it from now on.

@@ -24,7 +24,8 @@ public record Service(String name, String endpoint, Map<String, String> attribut
     public Service {
         if (name.length() > MAX_NAME || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "A service's name has small letters, digits, . and -, at most %d, and begins and ends with a letter or digit; this is none: %s"
+                    ("Invalid service name \"%2$s\": expected at most %1$d lowercase letters, digits,"
+                                    + " . and -, with a letter or digit at each end")
                             .formatted(MAX_NAME, brief(name)));
         }
         check(name, "endpoint", endpoint, MAX_ENDPOINT);
@@ -32,7 +33,7 @@ public record Service(String name, String endpoint, Map<String, String> attribut
             throw new IllegalArgumentException("The service %s has no endpoint".formatted(name));
         }
         if (attributes.size() > MAX_ATTRIBUTES) {
-            throw new IllegalArgumentException("The service %s has %d attributes, at most %d are taken"
+            throw new IllegalArgumentException("The service %s has %d attributes; the limit is %d"
                     .formatted(name, attributes.size(), MAX_ATTRIBUTES));
         }
         for (var one : attributes.entrySet()) {
@@ -44,7 +45,7 @@ public record Service(String name, String endpoint, Map<String, String> attribut
     private static void check(String service, String what, String text, int limit) {
         if (text.length() > limit || text.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
-                    "The %s of the service %s has %d characters, at most %d printable ones are taken"
+                    "The %s of the service %s has %d characters; expected at most %d printable characters"
                             .formatted(what, service, text.length(), limit));
         }
     }

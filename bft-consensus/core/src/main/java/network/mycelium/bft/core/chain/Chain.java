@@ -40,7 +40,7 @@ public final class Chain {
 
     private static void requireRoot(Block block, State state) {
         if (!state.root().equals(block.root())) {
-            throw new IllegalArgumentException("the state is not that after " + block);
+            throw new IllegalArgumentException("the state does not belong to " + block);
         }
     }
 
@@ -138,7 +138,8 @@ public final class Chain {
         Hash hash = finalization.subject().block();
         if (stateAfter(hash).isEmpty()) {
             throw new IllegalStateException("a quorum finalised a block in view " + finalization.view()
-                    + " that is wrong here: more validators are faulty than may be, or this node computes otherwise");
+                    + " that is invalid on this node: too many validators are faulty, or this node"
+                    + " computes a different state");
         }
         List<Decided> decided = new ArrayList<>();
         for (Hash next = hash;

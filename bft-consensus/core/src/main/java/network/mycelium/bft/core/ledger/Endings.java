@@ -24,7 +24,7 @@ final class Endings {
         return new Outcome(Code.DONE, 0);
     }
 
-    /// The charter with which the epoch ended; empty while it goes on.
+    /// The charter with which the epoch ended; empty until then.
     static Optional<Hash> successor(Validators validators, Tree tree) {
         return tree.under(PREFIX).stream()
                 .filter(end -> Draft.count(end.value()) >= validators.quorum())

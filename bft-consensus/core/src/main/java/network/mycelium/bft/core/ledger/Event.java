@@ -29,7 +29,7 @@ public sealed interface Event {
     /// Somebody has a fence, or has renewed it: a term begins.
     ///
     /// @param holder null if nobody has it, for nothing is granted yet
-    /// @param since by which a validator names this sign of life: see [Operation.Lapse]
+    /// @param since identifies this heartbeat in an [Operation.Lapse]
     record Held(String fence, Key holder, long since) implements Event {}
 
     record Freed(String fence) implements Event {}

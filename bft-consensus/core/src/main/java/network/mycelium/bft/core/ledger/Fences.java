@@ -24,7 +24,7 @@ final class Fences {
     /// @param since serial of the request that was the last sign of the holder
     /// @param lapsed who has seen no sign for a term since then, as a set of places
     record Fence(String name, Key holder, long number, long since, byte[] lapsed) {
-        /// At a new sign of life.
+        /// Called for each heartbeat.
         static Fence now(Draft draft, String name, Key holder, long number) {
             return new Fence(name, holder, number, draft.serial, new byte[0]);
         }
@@ -75,7 +75,7 @@ final class Fences {
 
     static Outcome acquire(Draft draft, Key author, Acquire wish) {
         if (wish.epoch() > draft.epoch) {
-            // Fences of whoever granted that epoch, and ours of the one before, must have ended.
+            // Leases of that epoch's authority, and our own of the previous epoch, must have expired.
             draft.epoch = wish.epoch();
             put(draft, Fence.now(draft, QUIET, null, ++draft.lastFence));
         }
@@ -130,7 +130,7 @@ final class Fences {
         return Outcome.DONE;
     }
 
-    /// For another set of validators, which measure anew.
+    /// For the next set of validators, which restart the timers.
     static Tree carried(Tree tree) {
         Tree next = tree;
         for (Fence one : all(tree)) {

@@ -43,7 +43,7 @@ public final class Ledger implements State {
         this.events = events;
     }
 
-    /// That of a network's first validators, and of those who begin anew.
+    /// The ledger of a network's first validators, and of a set that starts without a predecessor's state.
     public static Ledger empty(Validators validators, Signatures signatures) {
         return new Ledger(validators, signatures, Tree.EMPTY, false, List.of());
     }
@@ -144,7 +144,7 @@ public final class Ledger implements State {
         return Proposals.decided(tree);
     }
 
-    /// The charter of the validators who go on after this; empty while the epoch lasts.
+    /// The charter that names the next validators; empty while the epoch lasts.
     public Optional<Hash> successor() {
         return ended ? Endings.successor(validators, tree) : Optional.empty();
     }

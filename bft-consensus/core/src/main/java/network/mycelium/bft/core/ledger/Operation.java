@@ -28,7 +28,7 @@ public sealed interface Operation {
 
     /// Takes a fence that is free.
     ///
-    /// @param epoch the latest one of which the member has seen a fence, by whoever granted it
+    /// @param epoch the latest epoch in which the member has seen a fencing lease of any authority
     record Acquire(String fence, long epoch) implements Operation {
         public Acquire {
             checkName(fence);

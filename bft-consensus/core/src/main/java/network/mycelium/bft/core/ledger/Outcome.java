@@ -16,7 +16,7 @@ public record Outcome(Code code, long number) {
         GONE,
         /// Somebody has the fence.
         HELD,
-        /// No fence is granted yet: those of whoever granted them before must have ended.
+        /// No fencing lease is granted yet, because those of the previous authority must expire first.
         QUIET,
         /// The epoch is over.
         ENDED,

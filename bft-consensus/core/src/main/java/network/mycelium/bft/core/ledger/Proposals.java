@@ -272,7 +272,7 @@ final class Proposals {
                 });
     }
 
-    /// For another set of validators: what is open stays, and is voted on anew.
+    /// For the next set of validators: open proposals stay, and are voted on again.
     static Tree carried(Tree tree) {
         Tree next = tree;
         for (Proposal one : open(tree)) {

@@ -95,7 +95,7 @@ public final class RequestPool implements Application {
                 }
                 chosen.add(next.request());
             }
-            // Whoever had his turn is last in the next block.
+            // An author who was just served comes last in the next block.
             waiting.remove(author);
             waiting.put(author, own);
         }

@@ -11,12 +11,12 @@
 /// must say so: then an honest one measured it, and the holder has stopped.
 /// 8. Who has seen fences of a later epoch of some other authority names it. All fences before must end first, so
 /// nothing is granted for a term: that, too, validators measure.
-/// 9. When a charter names others, each validator votes to `end` with that charter. With a quorum nothing more is
-/// decided, and the next set goes on with this state.
+/// 9. When a charter names other validators, each validator votes to `end` with that charter. A quorum ends the
+///    epoch, and the next set continues from this state.
 ///
 /// # What always holds
 /// - The state follows from the requests in their order: no clock, no chance, and nothing that only one node knows.
 /// - Two statements about one thing are never both accepted under one charter with one sequence.
 /// - A fence's number grows, and two never have one at the same time.
-/// - What one member, or one liar among the leaders, can fill has a bound of its own.
+/// - Each member, and each Byzantine leader, can fill only its own limited share.
 package network.mycelium.bft.core.ledger;

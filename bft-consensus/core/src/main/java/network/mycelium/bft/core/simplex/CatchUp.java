@@ -18,16 +18,16 @@ import network.mycelium.bft.core.vote.Kind;
 final class CatchUp {
     /// Of a snapshot that is taken from others.
     private static final int MAX_SNAPSHOT = 1 << 30;
-    /// Taken from one validator in turn: else a liar could give a snapshot drop by drop for ever.
+    /// Limits one validator's turn. Otherwise a Byzantine validator could send a snapshot slowly forever.
     private static final int MAX_PARTS = 4096;
     /// So many Δ after it asked in vain this node asks another one.
-    private static final int PATIENCE = 10;
+    private static final int TIMEOUT_DELTAS = 10;
 
     private final Replica replica;
     private final Snapshots snapshots;
     /// Who told of the last final block.
     private int teller;
-    /// Who was asked last. Parts of a snapshot are taken from him alone.
+    /// The validator that was asked last. Only its snapshot parts are accepted.
     private int source;
     /// From which height, and when.
     private long asked = -1;
@@ -62,7 +62,8 @@ final class CatchUp {
             forget();
         } else if (asked != replica.chain.tip().height()) {
             begin(teller);
-        } else if (replica.now - since >= PATIENCE * replica.config.delta().toMillis()) {
+        } else if (replica.now - since
+                >= TIMEOUT_DELTAS * replica.config.delta().toMillis()) {
             begin(next(source));
         }
     }
@@ -186,7 +187,7 @@ final class CatchUp {
             return true;
         } catch (IllegalArgumentException e) {
             // Not the state that the block names; another one is asked.
-            replica.output.distrust(source, "it sent a snapshot that is wrong: " + e.getMessage());
+            replica.output.distrust(source, "it sent an invalid snapshot: " + e.getMessage());
             return false;
         }
     }

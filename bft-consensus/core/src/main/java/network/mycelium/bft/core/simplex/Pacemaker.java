@@ -168,7 +168,7 @@ final class Pacemaker {
         }
     }
 
-    /// Helps somebody who gets no further, or learns from him that this node does not.
+    /// Helps a peer that is behind, or learns from the peer that this node is behind.
     void receive(int from, Standing standing) {
         if (standing.decided() < replica.chain.tip().view()) {
             replica.chain

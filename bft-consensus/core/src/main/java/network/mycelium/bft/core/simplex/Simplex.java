@@ -52,7 +52,7 @@ public final class Simplex {
             Signatures signatures) {
         public Setup {
             if (votes && self < 0) {
-                throw new IllegalArgumentException("who is no validator does not vote");
+                throw new IllegalArgumentException("only a validator can vote");
             }
         }
     }
@@ -206,7 +206,7 @@ public final class Simplex {
                 rollbacks.saw(m.vote());
                 voter.count(m.vote(), false);
             }
-            case Cast m -> replica.output.distrust(from, "it sent a vote that is not its own, or is no validator");
+            case Cast m -> replica.output.distrust(from, "it sent another node's vote, or is not a validator");
             case Certified m -> receive(from, m);
             case Standing m
             when m.reminder().isPresent() -> rollbacks.reminded(m.reminder().get());
@@ -260,7 +260,7 @@ public final class Simplex {
         return replica.chain.state();
     }
 
-    /// The last final block with its certificate, and all of the state: for whoever goes on with it elsewhere.
+    /// The last final block with its certificate and the whole state, from which another node can continue.
     public Snapshot snapshot() {
         return new Snapshot(
                 replica.chain.tip(),

@@ -27,7 +27,7 @@ final class Voter {
     /// The certificate of an epoch's end, until the others were told.
     private Certificate end;
     /// Whether a leader without requests waited long enough for what was begun to become final by itself.
-    private boolean patienceOver;
+    private boolean timeoutOver;
 
     Voter(Replica replica, Resolver resolver) {
         this.replica = replica;
@@ -47,7 +47,7 @@ final class Voter {
                 || !vote.subject().equals(new Subject(Kind.NOTARIZE, block.view(), block.hash()))
                 || block.payload().length > replica.config.blockBytes()
                 || !replica.isSigned(vote)) {
-            replica.output.distrust(from, "it sent a proposal for view " + block.view() + " that is none");
+            replica.output.distrust(from, "it sent a proposal for view " + block.view() + " that is invalid");
             return;
         }
         Round round = rounds.of(block.view());
@@ -75,7 +75,7 @@ final class Voter {
                     .certify(
                             subject,
                             replica.signatures,
-                            liar -> replica.output.distrust(liar, "it signed a vote wrongly"))
+                            signer -> replica.output.distrust(signer, "it sent a vote with an invalid signature"))
                     .ifPresent(certificate -> add(round, certificate));
         }
         // One correct validator at least gave up, or the leader itself did.
@@ -103,7 +103,7 @@ final class Voter {
             return true;
         }
         if (!certificate.holds(replica.validators, replica.signatures)) {
-            replica.output.distrust(from, "it sent a certificate that does not hold");
+            replica.output.distrust(from, "it sent an invalid certificate");
             return false;
         }
         Round round = rounds.of(certificate.view());
@@ -128,8 +128,8 @@ final class Voter {
     /// Takes a certificate that holds.
     void learn(Round round, Certificate certificate) {
         round.put(certificate);
-        // A view may be given up while the one before it goes on. So a nullification tells of itself only that a quorum
-        // came into the view before it.
+        // A view may be nullified before the previous one has ended. So a nullification only proves that a
+        // quorum entered the previous view.
         boolean isEarly = certificate.kind() == Kind.NULLIFY && certificate.view() > ended + 1;
         ended = Math.max(ended, certificate.view() - (isEarly ? 2 : 0));
         while (rounds.certificate(ended + 1, Kind.NULLIFY) != null) {
@@ -195,7 +195,7 @@ final class Voter {
             return false;
         }
         replica.view = ended + 1;
-        patienceOver = false;
+        timeoutOver = false;
         return true;
     }
 
@@ -271,10 +271,11 @@ final class Voter {
         }
         State before = replica.chain
                 .stateAfter(parent)
-                .orElseThrow(() -> new IllegalStateException("a quorum notarised what is wrong here, in view "
-                        + parentView + ": more validators are faulty than may be, or this node computes otherwise"));
+                .orElseThrow(() -> new IllegalStateException(
+                        "a quorum notarised a block that is invalid on this node, in view " + parentView
+                                + ": too many validators are faulty, or this node computes a different state"));
         boolean waits = !before.ended() && replica.application.waits(before);
-        if (!waits && !(patienceOver && replica.unsettled())) {
+        if (!waits && !(timeoutOver && replica.unsettled())) {
             return false;
         }
         propose(replica.chain.block(parent).orElseThrow(), before, waits);
@@ -298,6 +299,6 @@ final class Voter {
 
     /// What was begun did not become final by itself: a leader without requests proposes an empty block.
     void hurry() {
-        patienceOver = true;
+        timeoutOver = true;
     }
 }

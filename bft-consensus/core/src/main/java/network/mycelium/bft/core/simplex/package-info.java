@@ -5,7 +5,7 @@
 /// 2. The leader proposes a block after the last notarised one. Views between the two must be nullified.
 /// 3. Who finds the block right votes to *notarise* it, once in a view. A quorum of such votes is a notarization.
 /// 4. Who waited too long, or got a wrong block, votes to *nullify* the view. A quorum of these is a nullification.
-/// 5. Either certificate ends the view: whoever has it enters the next one.
+/// 5. Either certificate ends the view: a validator that has it enters the next one.
 /// 6. Who gets a notarization, and did not nullify the view, votes to *finalise* the block.
 /// 7. A quorum of these votes makes the block final, and all before it. Later views do not matter for that.
 /// 8. Who misses a certificate or a block asks the leader for it, then the others.
@@ -25,8 +25,9 @@
 /// - A proposal names its parent alone. Missing certificates are fetched; the paper sends them with it.
 /// - Only nullifications are passed on at once. All get the votes of a notarization, and who lacks some asks.
 /// - Where nothing waits to be ordered, nobody proposes, and no clock runs: a quiet network stays quiet.
-/// - A leader that failed its last view and has not been heard since is not waited for: with the vote for one view the
-///   next one is nullified, if he leads it. So a nullification ends its view only once the one before has ended.
+/// - Validators do not wait for a leader that failed its last view and has been silent since. If it leads the next
+///   view, they nullify that view with their vote for the current one. So a nullification ends its view only after
+///   the previous view has ended.
 /// - Who sees a leader propose two blocks in a view keeps back its vote to finalise, and the two votes as evidence.
 /// - Votes are verified once a quorum is there, all together.
 ///

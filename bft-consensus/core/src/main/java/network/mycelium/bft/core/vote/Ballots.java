@@ -9,8 +9,8 @@ import network.mycelium.bft.core.vote.Signatures.Signed;
 /// The votes of one kind in one view, one of each validator. They are believed until there are enough for a
 /// certificate; only then they are verified, all together.
 ///
-/// Whoever adds a vote must know that it came from its signer: else somebody could take a validator's place
-/// with a wrong signature.
+/// The caller must know that a vote came from its signer. Otherwise an attacker could occupy a validator's slot with
+/// an invalid signature.
 public final class Ballots {
     private final Validators validators;
     private final Vote[] votes;
@@ -46,12 +46,12 @@ public final class Ballots {
 
     /// Makes a certificate if a quorum voted for this.
     ///
-    /// @param liar told who signed wrongly; such a vote is forgotten
-    public Optional<Certificate> certify(Subject subject, Signatures signatures, IntConsumer liar) {
+    /// @param invalid receives each signer whose signature is invalid; that vote is dropped
+    public Optional<Certificate> certify(Subject subject, Signatures signatures, IntConsumer invalid) {
         if (count < validators.quorum() || count(subject) < validators.quorum()) {
             return Optional.empty();
         }
-        verify(subject, signatures, liar);
+        verify(subject, signatures, invalid);
         if (count(subject) < validators.quorum()) {
             return Optional.empty();
         }
@@ -77,7 +77,7 @@ public final class Ballots {
         return vote != null && vote.subject().block().equals(subject.block());
     }
 
-    private void verify(Subject subject, Signatures signatures, IntConsumer liar) {
+    private void verify(Subject subject, Signatures signatures, IntConsumer invalid) {
         byte[] message = subject.signingInput(validators.epoch());
         List<Signed> batch = new ArrayList<>(votes.length);
         List<Integer> signers = new ArrayList<>(votes.length);
@@ -94,7 +94,7 @@ public final class Ballots {
             votes[signer] = null;
             count--;
             verified[signer] = false;
-            liar.accept(signer);
+            invalid.accept(signer);
         }
     }
 }

@@ -12,7 +12,7 @@ public record Validators(Hash epoch, List<Key> keys) {
     public Validators {
         keys = List.copyOf(keys);
         if (keys.isEmpty() || keys.stream().distinct().count() < keys.size()) {
-            throw new IllegalArgumentException("there is a validator at least, and none stands there twice");
+            throw new IllegalArgumentException("expected at least one validator, and no duplicates");
         }
     }
 

@@ -147,7 +147,7 @@ public final class BftCommands implements CommandGroup {
 
     private static Part part(Consensus here) {
         return here.part()
-                .orElseThrow(() -> new IllegalStateException("Nothing is decided here: %s.".formatted(here.why())));
+                .orElseThrow(() -> new IllegalStateException("Consensus is unavailable: %s.".formatted(here.why())));
     }
 
     private VoteTables tables(Consensus here) {
@@ -277,8 +277,8 @@ public final class BftCommands implements CommandGroup {
         here.lies()
                 .all()
                 .forEach(proven -> table.row(
-                        name(proven.liar()),
-                        proven.liar().peer(),
+                        name(proven.validator()),
+                        proven.validator().peer(),
                         proven.lie().epoch().toString().substring(0, BRIEF),
                         proven.lie().text()));
         return table;

@@ -71,7 +71,7 @@ public final class QuorumCheck implements HealthCheck {
         Optional<Part> part = consensus.part();
         if (part.isEmpty()) {
             return new Finding(
-                    "none", List.of(new Problem("nothing is decided here: " + consensus.why(), "see `bft status`")));
+                    "none", List.of(new Problem("consensus is unavailable: " + consensus.why(), "see `bft status`")));
         }
         Validators validators = part.get().validators();
         Map<Key, State> states = status.states(part.get());

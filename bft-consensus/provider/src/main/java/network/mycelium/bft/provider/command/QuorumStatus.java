@@ -90,8 +90,9 @@ public final class QuorumStatus {
         int needed = part.validators().quorum();
         if (voting(states) < needed) {
             problems.add(new Problem(
-                    "%d of %d validators vote, and decisions take %d".formatted(voting(states), states.size(), needed),
-                    "bring them back, or take the decisions back: `network charter rule KIND,... 1`"));
+                    "%d of %d validators vote, and a decision requires %d"
+                            .formatted(voting(states), states.size(), needed),
+                    "restart them, or return the decisions to the operators: `network charter rule" + " KIND,... 1`"));
         } else if (consensus.isStalled()) {
             problems.add(new Problem(
                     "a request of this node timed out, and nothing was decided since",

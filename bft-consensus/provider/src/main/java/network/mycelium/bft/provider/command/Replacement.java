@@ -11,7 +11,7 @@ final class Replacement {
     private Replacement() {}
 
     /// @param rules of the present charter
-    /// @param stay names of the validators that go on
+    /// @param stay names of the validators that remain
     /// @param spare names of members that could take the place of the others, the best first
     /// @param size how many validators there are
     /// @return what to do, for people
@@ -19,7 +19,7 @@ final class Replacement {
         List<String> next = new ArrayList<>(stay);
         next.addAll(spare.subList(0, Math.min(spare.size(), size - stay.size())));
         if (next.size() < Charter.MIN_VALIDATORS) {
-            return "let another node join with standard access: there is none to take its place";
+            return "join another node with standard access: no member can replace it";
         }
         String kinds = rules.stream()
                 .filter(rule -> rule.operators() == 0)
@@ -30,8 +30,8 @@ final class Replacement {
                         kinds,
                         String.join(",", next),
                         next.size() == stay.size()
-                                ? "goes on without it"
-                                : "puts %s in its place"
+                                ? "removes it"
+                                : "replaces it with %s"
                                         .formatted(String.join(" and ", next.subList(stay.size(), next.size()))));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import network.mycelium.bft.core.vote.Validators;
-import network.mycelium.bft.provider.decision.Lies.Proven;
+import network.mycelium.bft.provider.decision.EquivocationLog.Proven;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberDecisions;
@@ -26,7 +26,7 @@ public final class EquivocationReporter {
     private static final Logger LOG = System.getLogger(EquivocationReporter.class.getName());
 
     private final Key self;
-    private final Lies lies;
+    private final EquivocationLog lies;
     private final NetworkIdentity identity;
     private final Statements statements;
     private final MemberDecisions decisions;
@@ -36,7 +36,7 @@ public final class EquivocationReporter {
     /// @param millis a clock that only grows
     public EquivocationReporter(
             Key self,
-            Lies lies,
+            EquivocationLog lies,
             NetworkIdentity identity,
             Statements statements,
             MemberDecisions decisions,
@@ -63,16 +63,16 @@ public final class EquivocationReporter {
     }
 
     private void accuse(Proven proven) {
-        PeerId peer = PeerId.parse(proven.liar().peer());
-        Optional<Member> liar = identity.member(peer).filter(member -> !member.revoked());
-        if (liar.isEmpty() || isAccused(liar.get())) {
+        PeerId peer = PeerId.parse(proven.validator().peer());
+        Optional<Member> member = identity.member(peer).filter(one -> !one.revoked());
+        if (member.isEmpty() || isAccused(member.get())) {
             return;
         }
-        if (liar.get().access() == Access.FULL) {
+        if (member.get().access() == Access.FULL) {
             LOG.log(
                     Level.WARNING,
-                    "the operator {0} lied as a validator: `network charter` can take it out",
-                    liar.get().name());
+                    "the operator {0} equivocated as a validator; remove it with `network charter`",
+                    member.get().name());
             return;
         }
         try {
@@ -81,15 +81,15 @@ public final class EquivocationReporter {
         } catch (IdentityException e) {
             LOG.log(
                     Level.WARNING,
-                    "{0} lied, and is not accused: {1}",
-                    liar.get().name(),
+                    "{0} equivocated, but its exclusion could not be proposed: {1}",
+                    member.get().name(),
                     e.getMessage());
         }
     }
 
-    private boolean isAccused(Member liar) {
+    private boolean isAccused(Member member) {
         return statements.proposals().stream()
                 .anyMatch(waiting -> waiting.kind().equals(MemberDecisions.EXCLUSION)
-                        && liar.keys().anyMatch(key -> key.toString().equals(waiting.key())));
+                        && member.keys().anyMatch(key -> key.toString().equals(waiting.key())));
     }
 }

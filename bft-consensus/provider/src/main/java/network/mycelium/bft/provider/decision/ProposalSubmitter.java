@@ -217,7 +217,7 @@ public final class ProposalSubmitter {
                 return opinion(open, votes, epochs);
             }
         } catch (IdentityException e) {
-            LOG.log(Level.DEBUG, "what is voted on is no statement here: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "an open proposal is not a valid statement on this node: {0}", e.getMessage());
         }
         return isOlder(new Doubt(open.statement().hash()), DOUBT.toMillis()) ? Optional.of(false) : Optional.empty();
     }

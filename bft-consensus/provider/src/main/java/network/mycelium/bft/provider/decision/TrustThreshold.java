@@ -7,7 +7,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.trust.Trust;
 
 /// On which operators' word this validator says yes by itself: those of whom it has seen enough good. A vote is an
-/// opinion, so it may follow from what one node saw; what holds for all may not. Safe from any thread.
+/// opinion, so it may follow from what one node saw; what holds for all may not. Thread-safe.
 ///
 /// @param least the lower bound of trust that an operator needs; 0 for none
 /// @param trust empty while the component is not loaded

@@ -15,7 +15,7 @@ import network.mycelium.identity.core.member.Exclusion;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
-/// Says yes or no to statements in the name of this validator. Pure but for what it remembers; safe from any thread.
+/// Says yes or no to statements in the name of this validator. Pure but for what it remembers; thread-safe.
 ///
 /// 1. What this node's people said counts, whatever else there is.
 /// 2. An exclusion with the proof of a lie gets a yes.
@@ -53,7 +53,7 @@ public final class VotePolicy {
         this.approved = Set.copyOf(approved);
     }
 
-    /// What this node's people say. Another set of validators votes anew, so it is remembered.
+    /// Records the operator's vote. It is remembered, because the next set of validators votes again.
     public synchronized void hear(Hash document, boolean yes) {
         words.remove(document);
         words.put(document, yes);

@@ -46,23 +46,24 @@ record Ending(Hash epoch, Snapshot last) {
     /// The ledger with which the next validators begin.
     ///
     /// @param before who had the epoch that ended
-    /// @param next who go on
-    /// @throws IllegalArgumentException if those before did not certify this, or let others go on
+    /// @param next the validators of the next epoch
+    /// @throws IllegalArgumentException if the previous validators did not certify this, or named other
+    ///     successors
     Ledger next(Validators before, Validators next, Signatures signatures) {
         Certificate finalization =
-                last.finalization().orElseThrow(() -> new IllegalArgumentException("nobody certified it"));
+                last.finalization().orElseThrow(() -> new IllegalArgumentException("it has no certificate"));
         boolean isFinal = finalization.kind() == Kind.FINALIZE
                 && finalization.subject().block().equals(last.block().hash())
                 && finalization.holds(before, signatures);
         if (!isFinal) {
-            throw new IllegalArgumentException("its certificate is not that of the validators before");
+            throw new IllegalArgumentException("its certificate is not signed by the previous validators");
         }
         Ledger ledger = Ledger.load(last.state(), before, signatures);
         if (!ledger.root().equals(last.block().root())) {
             throw new IllegalArgumentException("its state is not that of the last block");
         }
         if (!ledger.successor().equals(Optional.of(next.epoch()))) {
-            throw new IllegalArgumentException("the validators before let others go on");
+            throw new IllegalArgumentException("the previous validators named different successors");
         }
         return ledger.next(next);
     }

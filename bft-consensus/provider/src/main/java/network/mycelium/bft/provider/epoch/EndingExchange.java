@@ -15,12 +15,12 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 
-/// Gives other members that with which an epoch began, and asks them for it. Safe from any thread.
+/// Gives other members that with which an epoch began, and asks them for it. Thread-safe.
 final class EndingExchange implements AutoCloseable {
     private static final String PROTOCOL = "/mycelium/bft/beginning/1.0.0";
     private static final int MAX_PART = 2 << 20;
     private static final int MAX_PARTS = 128;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Logger LOG = System.getLogger(EndingExchange.class.getName());
 
     private final Host host;
@@ -39,12 +39,12 @@ final class EndingExchange implements AutoCloseable {
     }
 
     private static void answer(Stream stream, Function<Hash, Optional<Ending>> known) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         Hash epoch;
         try {
             epoch = Hash.of(Delimited.read(stream.input(), Hash.SIZE));
         } catch (IllegalArgumentException e) {
-            throw new IOException("The peer asks for no epoch: " + e.getMessage(), e);
+            throw new IOException("The peer requested an invalid epoch: " + e.getMessage(), e);
         }
         for (byte[] part : known.apply(epoch).map(Ending::encode).orElse(List.of())) {
             Delimited.write(stream, part);
@@ -54,7 +54,7 @@ final class EndingExchange implements AutoCloseable {
     /// Empty if this member does not have it, or cannot be reached. What comes is not checked yet.
     Optional<Ending> ask(PeerId member, Hash epoch) {
         try (Stream stream = host.open(member, PROTOCOL)) {
-            stream.timeout(PATIENCE);
+            stream.timeout(TIMEOUT);
             Delimited.write(stream, epoch.bytes());
             List<byte[]> parts = new ArrayList<>();
             for (byte[] part = Delimited.readOrEnd(stream.input(), MAX_PART);
@@ -64,7 +64,7 @@ final class EndingExchange implements AutoCloseable {
             }
             return Ending.decode(parts);
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, "{0} does not tell how an epoch began: {1}", member, e.getMessage());
+            LOG.log(Level.DEBUG, "{0} did not send the initial state of an epoch: {1}", member, e.getMessage());
             return Optional.empty();
         }
     }

@@ -57,7 +57,7 @@ public final class EpochKeeper implements AutoCloseable {
     private final Listener listener;
     private final EndingExchange exchange;
     private volatile Part part;
-    private volatile String why = "it has just been loaded";
+    private volatile String why = "the component bft is starting";
     private boolean settled;
     private int asked;
 
@@ -106,14 +106,14 @@ public final class EpochKeeper implements AutoCloseable {
                 follow(present.get());
             }
         } catch (StorageException | UncheckedIOException | IllegalArgumentException e) {
-            tell("what this node keeps of the consensus cannot be used: " + e.getMessage());
+            tell("this node's consensus data is unusable: " + e.getMessage());
         }
     }
 
     private void tell(String problem) {
         if (!why.equals(problem)) {
             why = problem;
-            LOG.log(Level.WARNING, "the consensus: {0}", problem);
+            LOG.log(Level.WARNING, "consensus: {0}", problem);
         }
     }
 
@@ -134,7 +134,7 @@ public final class EpochKeeper implements AutoCloseable {
             why = "";
             return;
         }
-        why = "the validators before have not ended their time yet";
+        why = "the previous validators have not ended their epoch yet";
         if (part == null) {
             resume(wanted);
         }
@@ -143,7 +143,7 @@ public final class EpochKeeper implements AutoCloseable {
         }
     }
 
-    /// The latest epoch of which this node knows the beginning goes on until it ends.
+    /// The latest epoch whose initial state this node has runs until it ends.
     private void resume(Epoch wanted) {
         List<Epoch> before = new ArrayList<>(quorum.epochs());
         before.remove(wanted);
@@ -164,7 +164,7 @@ public final class EpochKeeper implements AutoCloseable {
             Snapshot last = part.validator().snapshot().join();
             logs.first(part.ledger().successor().orElseThrow(), new Ending(epoch, last));
         } catch (CompletionException e) {
-            LOG.log(Level.WARNING, "the end of the epoch {0} is not kept here: {1}", epoch, e.getMessage());
+            LOG.log(Level.WARNING, "the final state of epoch {0} could not be stored: {1}", epoch, e.getMessage());
         }
         leave();
     }
@@ -208,7 +208,7 @@ public final class EpochKeeper implements AutoCloseable {
                     .findFirst()
                     .map(before -> ending.next(before, next, signatures));
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "the end of the epoch {0} is refused: {1}", ending.epoch(), e.getMessage());
+            LOG.log(Level.WARNING, "the final state of epoch {0} is rejected: {1}", ending.epoch(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -250,7 +250,7 @@ public final class EpochKeeper implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "a validator did not end in good order", e);
+                LOG.log(Level.WARNING, "a validator did not shut down cleanly", e);
             }
             logs.closeJournal(before.validators().epoch());
         }
@@ -261,8 +261,8 @@ public final class EpochKeeper implements AutoCloseable {
         return Optional.ofNullable(part);
     }
 
-    /// The charter whose validators are to go on after those that this node follows; empty if these are the present
-    /// ones.
+    /// The charter that names the successors of the validators that this node follows; empty if these are the
+    /// current validators.
     public Optional<Hash> awaited() {
         Part now = part;
         return now == null

@@ -8,7 +8,7 @@ import network.mycelium.bft.provider.replica.Validator;
 import network.mycelium.identity.Quorum.Epoch;
 import network.mycelium.identity.core.wire.Key;
 
-/// This node's part in an epoch. Safe from any thread.
+/// This node's part in an epoch. Thread-safe.
 public final class Part {
     private final Epoch epoch;
     private final Validators validators;
@@ -48,7 +48,8 @@ public final class Part {
         return validators.indexOf(self) >= 0;
     }
 
-    /// Whether it votes. A validator that lost its journal does not until a charter names it anew, with another key.
+    /// Whether this node votes. After losing its journal, it votes only when a charter names it with another
+    /// key.
     public boolean votes() {
         return votes && !validator.isRolledBack();
     }

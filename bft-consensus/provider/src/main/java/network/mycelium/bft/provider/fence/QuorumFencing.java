@@ -64,7 +64,8 @@ public final class QuorumFencing implements FencingAuthority {
         Ledger ledger = consensus
                 .ledger()
                 .orElseThrow(() -> new FencingException(
-                        Kind.UNAVAILABLE, "The validators give no fence: %s.".formatted(consensus.why())));
+                        Kind.UNAVAILABLE,
+                        "The validators cannot grant a fencing lease: %s.".formatted(consensus.why())));
         Optional<Ledger.Grant> held = ledger.fences().stream()
                 .filter(grant -> grant.fence().equals(name))
                 .findFirst();
@@ -88,12 +89,13 @@ public final class QuorumFencing implements FencingAuthority {
             case QUIET ->
                 throw new FencingException(
                         Kind.HELD,
-                        "Fences are given %d s after the validators began: those before must have ended."
+                        ("Fencing leases are granted %d s after the validators started, when all earlier"
+                                        + " leases have expired.")
                                 .formatted(term.get().toSeconds()));
-            case HELD -> throw new FencingException(Kind.HELD, "%s was just given to somebody.".formatted(name));
+            case HELD -> throw new FencingException(Kind.HELD, "%s was just granted to another node.".formatted(name));
             default ->
                 throw new FencingException(
-                        Kind.UNAVAILABLE, "The validators give no fence: %s.".formatted(outcome.code()));
+                        Kind.UNAVAILABLE, "The validators cannot grant a fencing lease: %s.".formatted(outcome.code()));
         };
     }
 
@@ -102,7 +104,9 @@ public final class QuorumFencing implements FencingAuthority {
             return consensus.submit(operation).get(SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new FencingException(
-                    Kind.UNAVAILABLE, "The validators have not answered in %d s (`bft status`).".formatted(SECONDS), e);
+                    Kind.UNAVAILABLE,
+                    "The validators did not respond within %d s. See `bft status`.".formatted(SECONDS),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FencingException(Kind.UNAVAILABLE, "The thread was interrupted", e);

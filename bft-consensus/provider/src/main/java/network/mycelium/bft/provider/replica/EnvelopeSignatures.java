@@ -6,7 +6,7 @@ import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.identity.core.wire.NodeSignatures;
 import network.mycelium.libp2p.Envelopes;
 
-/// Votes and requests signed by the node's key. Safe from any thread.
+/// Votes and requests signed by the node's key. Thread-safe.
 public record EnvelopeSignatures(NodeSignatures node) implements Signatures {
     public EnvelopeSignatures(Envelopes envelopes) {
         this(new NodeSignatures(envelopes));

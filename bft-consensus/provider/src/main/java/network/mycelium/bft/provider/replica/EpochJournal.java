@@ -18,7 +18,7 @@ import network.mycelium.storage.Log;
 /// something that it has forgotten. So [VoteMarks] has a mark for each epoch in which this node's key may have voted,
 /// written before the first vote leaves.
 ///
-/// A journal that is damaged is begun anew, and its validator only looks on from then on.
+/// A damaged journal is emptied, and its validator only observes from then on.
 public final class EpochJournal {
     private static final Logger LOG = System.getLogger(EpochJournal.class.getName());
 
@@ -63,7 +63,7 @@ public final class EpochJournal {
             LOG.log(
                     Level.ERROR,
                     "the journal of epoch " + epoch
-                            + " is damaged: this node votes no more until a charter names it with another key",
+                            + " is damaged: this node does not vote until a charter names it with another key",
                     e);
             // It promised something, whatever the marks say.
             begun();

@@ -71,7 +71,7 @@ final class Links implements AutoCloseable {
             }
             int next = numbers.size();
             if (next >= validators.size() + MAX_ONLOOKERS) {
-                throw new IllegalStateException(MAX_ONLOOKERS + " others look on already");
+                throw new IllegalStateException(MAX_ONLOOKERS + " observers are already connected");
             }
             numbers.put(peer, next);
             outboxes.put(next, new Outbox(host, peer, protocol));
@@ -96,7 +96,7 @@ final class Links implements AutoCloseable {
     private void read(Stream stream) throws IOException {
         PeerId peer = stream.peer();
         if (!validators.contains(peer) && !admitted.test(peer)) {
-            throw new IOException(peer + " may not look on here");
+            throw new IOException(peer + " is not allowed to observe the validators");
         }
         int from = number(peer);
         Stream before = incoming.put(peer, stream);
@@ -123,7 +123,7 @@ final class Links implements AutoCloseable {
             try {
                 message = MessageCodec.decode(bytes);
             } catch (IllegalArgumentException e) {
-                throw new IOException("validator %d sends what is no message: %s".formatted(from, e.getMessage()), e);
+                throw new IOException("validator %d sent an invalid message: %s".formatted(from, e.getMessage()), e);
             }
             boolean isQuery = message instanceof Message.Standing
                     || message instanceof Message.Fetch

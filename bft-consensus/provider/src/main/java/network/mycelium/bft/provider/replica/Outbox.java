@@ -16,7 +16,7 @@ import network.mycelium.support.rate.Backoff;
 /// What waits to be sent to one peer, on a stream that is open while there is something to say. Nobody waits for a slow
 /// peer: beyond a bound the oldest messages are dropped, for the protocol says again what still counts.
 ///
-/// Threading: safe from any thread. It has a virtual thread of its own while it sends.
+/// Thread-safe. It has a virtual thread of its own while it sends.
 public final class Outbox implements AutoCloseable {
     /// Bytes that wait for a peer at most: a frozen one costs the others no more.
     static final int MAX_BYTES = 16 << 20;
@@ -87,7 +87,7 @@ public final class Outbox implements AutoCloseable {
                     }
                     return;
                 } catch (IOException e) {
-                    LOG.log(Level.DEBUG, "nothing gets to {0}: {1}", peer, e.getMessage());
+                    LOG.log(Level.DEBUG, "cannot send to {0}: {1}", peer, e.getMessage());
                     forget();
                     pause.millis(BACKOFF.delay(retries++).toMillis());
                 }

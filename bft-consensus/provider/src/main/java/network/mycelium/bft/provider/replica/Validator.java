@@ -28,10 +28,10 @@ import network.mycelium.support.driver.JournalWriter;
 /// Takes part in one epoch on this node, or looks on. One thread gives the core its events, and the application its
 /// calls.
 ///
-/// If the disk fails it stops for good: it may not go on with less than it promised. So it does where a quorum
-/// notarised what is wrong here.
+/// The validator stops permanently if the disk fails, because it could break a promise otherwise. It also stops if a
+/// quorum notarised a block that is invalid on this node.
 ///
-/// Threading: safe from any thread. Futures complete on the validator's thread, so what follows them must be short.
+/// Thread-safe. Futures complete on the validator's thread, so what follows them must be short.
 public final class Validator implements Simplex.Output, AutoCloseable {
     /// Events that wait at most; who brings more has to wait.
     private static final int MAX_EVENTS = 10_000;
@@ -204,7 +204,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
 
     @Override
     public void distrust(int peer, String why) {
-        LOG.log(Level.WARNING, "validator {0} of epoch {1} does what no correct one does: {2}", peer, name, why);
+        LOG.log(Level.WARNING, "validator {0} of epoch {1} violates the protocol: {2}", peer, name, why);
     }
 
     @Override
@@ -212,9 +212,9 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         rolledBack = true;
         LOG.log(
                 Level.ERROR,
-                "another validator has a vote of this node for view {0} of epoch {1} that its journal lacks: its disk"
-                        + " was rolled back, or a copy of it runs. It votes no more until a charter names it with"
-                        + " another key",
+                "another validator has a vote of this node for view {0} of epoch {1} that its"
+                        + " journal lacks: its disk was rolled back, or a copy of it runs. It does not vote"
+                        + " until a charter names it with another key",
                 view,
                 name);
     }
@@ -224,7 +224,7 @@ public final class Validator implements Simplex.Output, AutoCloseable {
         return rolledBack;
     }
 
-    /// Leaves the journal as it is; this node can go on with it.
+    /// Keeps the journal, so that this node can resume from it.
     @Override
     public void close() throws Exception {
         links.close();

@@ -24,7 +24,7 @@ import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.rate.TokenBucket;
 
 /// Brings requests to all validators, and takes those of members here. Who asks is known by its connection, so nobody
-/// sends in another one's name. Safe from any thread.
+/// sends in another one's name. Thread-safe.
 public final class RequestExchange implements AutoCloseable {
     private static final String PROTOCOL = "/mycelium/bft/requests/1.0.0";
     private static final int MAX_REQUEST = Statement.MAX_SIZE + 1024;
@@ -67,7 +67,8 @@ public final class RequestExchange implements AutoCloseable {
     private void take(Stream stream) throws IOException {
         PeerId peer = stream.peer();
         if (!admitted.test(peer)) {
-            throw new IOException("%s may ask validators for nothing: that takes the access standard".formatted(peer));
+            throw new IOException(
+                    "%s is refused: a request to the validators requires standard access".formatted(peer));
         }
         var rate = new TokenBucket(EACH_SECOND, EACH_SECOND, TimeUnit.NANOSECONDS, System.nanoTime());
         for (byte[] bytes = Delimited.readOrEnd(stream.input(), MAX_REQUEST);
@@ -86,10 +87,10 @@ public final class RequestExchange implements AutoCloseable {
         try {
             request = RequestCodec.decode(bytes);
         } catch (IllegalArgumentException e) {
-            throw new IOException("%s sends what is no request: %s".formatted(peer, e.getMessage()), e);
+            throw new IOException("%s sent an invalid request: %s".formatted(peer, e.getMessage()), e);
         }
         if (!request.author().equals(Key.of(peer))) {
-            throw new IOException("%s asks in the name of %s".formatted(peer, request.author()));
+            throw new IOException("%s sent a request on behalf of %s".formatted(peer, request.author()));
         }
         part.get()
                 .filter(now ->

@@ -18,13 +18,13 @@ import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
-/// This node's requests, until the validators have ordered them. Pure but for its clock; safe from any thread.
+/// This node's requests, until the validators have ordered them. Pure but for its clock; thread-safe.
 ///
-/// A request that others of this node overtook never counts, so it is made anew with another number. All that can be
-/// asked for may be asked for twice.
+/// A request that a later request of this node overtook never takes effect, so it is retried with a new number. All
+/// operations are idempotent.
 public final class Requests {
     /// After this a request is given up. It may be ordered still.
-    public static final Duration PATIENCE = Duration.ofSeconds(30);
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX = 32;
 
@@ -61,7 +61,7 @@ public final class Requests {
     public synchronized CompletableFuture<Outcome> submit(Operation operation) {
         var answer = new CompletableFuture<Outcome>();
         if (waiting.size() >= MAX) {
-            answer.completeExceptionally(new UnansweredException(MAX + " requests of this node wait already"));
+            answer.completeExceptionally(new UnansweredException(MAX + " requests of this node are already pending"));
         } else {
             number(operation, answer, micros.getAsLong());
         }
@@ -131,7 +131,7 @@ public final class Requests {
         synchronized (this) {
             long now = micros.getAsLong();
             waiting.values().removeIf(one -> {
-                boolean isLate = now - one.since() > PATIENCE.toMillis() * 1_000;
+                boolean isLate = now - one.since() > TIMEOUT.toMillis() * 1_000;
                 if (isLate) {
                     late.add(one);
                     stalled = true;
@@ -143,6 +143,6 @@ public final class Requests {
         }
         late.forEach(one -> one.answer()
                 .completeExceptionally(new UnansweredException(
-                        "the validators did not decide about it in %d s".formatted(PATIENCE.toSeconds()))));
+                        "the validators did not decide on the request within %d s".formatted(TIMEOUT.toSeconds()))));
     }
 }

@@ -14,14 +14,14 @@ class ReplacementTest {
     void the_charter_is_told_that_puts_the_best_others_in_the_place_of_the_silent() {
         assertThat(Replacement.command(RULES, List.of("ann", "bob", "eve"), List.of("kim", "sue"), 4))
                 .isEqualTo("`network charter rule directive,exclusion quorum --validators ann,bob,eve,kim`"
-                        + " puts kim in its place");
+                        + " replaces it with kim");
         assertThat(Replacement.command(RULES, List.of("ann", "bob", "eve", "joe"), List.of(), 5))
-                .endsWith("--validators ann,bob,eve,joe` goes on without it");
+                .endsWith("--validators ann,bob,eve,joe` removes it");
     }
 
     @Test
     void where_too_few_are_left_another_node_must_join() {
         assertThat(Replacement.command(RULES, List.of("ann", "bob", "eve"), List.of(), 4))
-                .contains("let another node join");
+                .contains("join another node");
     }
 }

@@ -37,7 +37,7 @@ class EquivocationReporterTest {
     Path temp;
 
     private TestStores stores;
-    private Lies lies;
+    private EquivocationLog lies;
     private Access access = Access.STANDARD;
     private final List<PeerId> excluded = new ArrayList<>();
     private long millis;
@@ -52,8 +52,8 @@ class EquivocationReporterTest {
         lies = lies();
     }
 
-    private Lies lies() {
-        return new Lies(stores.stores().log("lies", Log.Options.DEFAULT));
+    private EquivocationLog lies() {
+        return new EquivocationLog(stores.stores().log("lies", Log.Options.DEFAULT));
     }
 
     @AfterEach
@@ -111,8 +111,8 @@ class EquivocationReporterTest {
         assertThat(lies.add(FOUR, EVIDENCE)).isTrue();
         assertThat(lies.add(FOUR, EVIDENCE)).isFalse();
         assertThat(lies().all()).singleElement().satisfies(proven -> {
-            assertThat(proven.liar()).isEqualTo(FOUR.keys().get(3));
-            assertThat(proven.lie().convicts(proven.liar(), FOUR, Votes.signatures(0)))
+            assertThat(proven.validator()).isEqualTo(FOUR.keys().get(3));
+            assertThat(proven.lie().convicts(proven.validator(), FOUR, Votes.signatures(0)))
                     .isTrue();
         });
     }

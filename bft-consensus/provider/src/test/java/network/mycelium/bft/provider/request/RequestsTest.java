@@ -86,7 +86,7 @@ class RequestsTest {
         CompletableFuture<Outcome> answer = requests.submit(WISH);
         requests.repeat();
         assertThat(sent).hasSize(2);
-        micros += Requests.PATIENCE.toMillis() * 1_000 + 1;
+        micros += Requests.TIMEOUT.toMillis() * 1_000 + 1;
         requests.repeat();
         assertThatThrownBy(answer::join).hasMessageContaining("30 s");
     }

@@ -44,7 +44,7 @@ public record LatentRecord(
     public static final int MAX_PERCENT = 100;
     public static final long MAX_VOLUME = 1L << 40;
 
-    /// Percent of its processors, memory and disk.
+    /// Percent of its CPUs, memory and disk.
     public record Usage(int processors, int memory, int disk) {}
 
     /// @param trust from 0 to 100

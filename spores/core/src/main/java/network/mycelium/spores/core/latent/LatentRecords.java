@@ -31,7 +31,7 @@ public final class LatentRecords {
 
     static final long SECOND = 1000;
     private static final double CHANGES_PER_SECOND = 0.5;
-    /// More than an honest member says in [#TTL], for a node may have stood still that long.
+    /// More updates than an honest member makes in [#TTL], because this node may have been paused that long.
     private static final int BURST = 100;
 
     private static final class Kept {
@@ -89,11 +89,11 @@ public final class LatentRecords {
             return refused(Kind.CONTRADICTION, from, now, "over the limit: " + impossible, signed);
         }
         if (!record.presence().isConsistent()) {
-            return refused(Kind.CONTRADICTION, from, now, "it was there and away at once", signed);
+            return refused(Kind.CONTRADICTION, from, now, "its uptime history is inconsistent", signed);
         }
         long latest = Math.max(record.said(), Math.max(record.lastRead(), record.lastWrite()));
         if (latest > clock + CLOCKS || latest > record.said()) {
-            return refused(Kind.TIME, from, now, "it speaks of the future", signed);
+            return refused(Kind.TIME, from, now, "its timestamp is in the future", signed);
         }
         return merged(signed, before, now, clock, Math.clamp(told.life() * SECOND, 0, TTL));
     }
@@ -115,7 +115,7 @@ public final class LatentRecords {
         SignedRecord old = before.said;
         if (told.outranks(old)) {
             if (!before.changes.tryTake(now)) {
-                return tampered(Kind.PATTERN, told.author(), "it changes more often than anything does", old, told);
+                return tampered(Kind.PATTERN, told.author(), "it exceeds the update rate limit", old, told);
             }
             before.said = told;
             before.until = Math.max(before.until, now + life);
@@ -130,10 +130,15 @@ public final class LatentRecords {
         boolean corrected = old.record().said() > clock + CLOCKS;
         long time = corrected ? 0 : told.record().said() - old.record().said();
         if (order == 0) {
-            return tampered(Kind.CONTRADICTION, told.author(), "it said two things under one number", old, told);
+            return tampered(
+                    Kind.CONTRADICTION,
+                    told.author(),
+                    "two different records have the same sequence number",
+                    old,
+                    told);
         }
         if (order > 0 ? time < 0 : time > 0) {
-            return tampered(Kind.TIME, told.author(), "what it said later it said earlier", old, told);
+            return tampered(Kind.TIME, told.author(), "a later record has an earlier timestamp", old, told);
         }
         return order > 0 ? new Outcome.News(told) : new Outcome.Nothing();
     }
@@ -156,7 +161,7 @@ public final class LatentRecords {
                 Kind.SIGNATURE,
                 from,
                 List.of(envelope.length > MAX_ENVELOPE ? Sums.sha256(envelope) : envelope),
-                "it passed on what %s did not sign, or what is no record".formatted(told.author())));
+                "it relayed a record of %s that is malformed or has an invalid signature".formatted(told.author())));
     }
 
     private void count(PeerId from, long now) {

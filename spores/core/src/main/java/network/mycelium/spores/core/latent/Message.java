@@ -145,7 +145,7 @@ public record Message(
 
     private static PeerId known(PeerId author) {
         if (author == null) {
-            throw new IllegalArgumentException("A latent record of nobody");
+            throw new IllegalArgumentException("A latent record has no author");
         }
         return author;
     }

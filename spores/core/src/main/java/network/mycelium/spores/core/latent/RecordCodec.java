@@ -124,7 +124,7 @@ final class RecordCodec {
             }
         }
         if (peer == null) {
-            throw new IllegalArgumentException("an opinion of nobody");
+            throw new IllegalArgumentException("a trust rating has no subject");
         }
         return new Opinion(peer, trust);
     }

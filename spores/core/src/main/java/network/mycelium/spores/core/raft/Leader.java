@@ -145,19 +145,19 @@ final class Leader implements Role {
             return leaving();
         }
         if (uncommitted > 0 && uncommitted + command.length > replica.config.uncommittedBytes()) {
-            return new Refused(Reason.BUSY, uncommitted + " bytes wait for a majority already");
+            return new Refused(Reason.BUSY, uncommitted + " bytes are already waiting for a majority");
         }
         // The others may commit without this node's disk, which then falls behind.
         if (replica.journal.unsyncedBytes() > replica.config.uncommittedBytes()) {
             return new Refused(
-                    Reason.BUSY, replica.journal.unsyncedBytes() + " bytes wait for the leader's disk already");
+                    Reason.BUSY, replica.journal.unsyncedBytes() + " bytes are already waiting for the leader's disk");
         }
         Entry entry = append(Kind.COMMAND, command);
         return new Accepted(entry.index(), entry.term());
     }
 
     private Answer leaving() {
-        return new Refused(Reason.BUSY, "leadership goes to " + successor);
+        return new Refused(Reason.BUSY, "leadership is being transferred to " + successor);
     }
 
     private Entry append(Kind kind, byte[] data) {
@@ -169,7 +169,7 @@ final class Leader implements Role {
     Answer read(long id) {
         long index = Math.max(replica.commit(), firstIndex);
         if (reads.size() >= MAX_READS) {
-            return new Refused(Reason.BUSY, MAX_READS + " reads wait already");
+            return new Refused(Reason.BUSY, MAX_READS + " reads are already pending");
         }
         reads.add(id, index);
         return new Accepted(index, replica.term());
@@ -180,7 +180,8 @@ final class Leader implements Role {
             return leaving();
         }
         if (replica.commit() < firstIndex || replica.memberships.latestIndex() > replica.commit()) {
-            return new Refused(Reason.BUSY, "the change before this one, or this leader's begin, is not committed yet");
+            return new Refused(
+                    Reason.BUSY, "the previous membership change, or this leader's first entry, is not committed yet");
         }
         Configuration now = replica.configuration();
         for (Change change : changes) {
@@ -214,7 +215,7 @@ final class Leader implements Role {
 
     Answer transfer(String to) {
         if (to.equals(replica.self) || !replica.configuration().voters().contains(to)) {
-            return new Refused(Reason.INVALID, to + " is no other voter of this group");
+            return new Refused(Reason.INVALID, to + " is not another voter of this group");
         }
         successor = to;
         transferEnds = replica.now() + replica.electionMillis();
@@ -229,7 +230,7 @@ final class Leader implements Role {
         }
     }
 
-    /// This node belongs to the group no more; the voter that has most goes on.
+    /// This node has left the group, so the voter with the longest log takes over.
     private void resign() {
         replica.configuration().voters().stream()
                 .max(java.util.Comparator.comparingLong(replication::match))

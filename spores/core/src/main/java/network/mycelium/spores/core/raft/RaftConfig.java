@@ -25,8 +25,9 @@ public record RaftConfig(
 
     public RaftConfig {
         if (heartbeat.toMillis() < 1 || electionTimeout.compareTo(heartbeat.multipliedBy(2)) < 0) {
-            throw new IllegalArgumentException("the election time-out must be twice the heartbeat or more, not "
-                    + electionTimeout + " beside " + heartbeat);
+            throw new IllegalArgumentException(
+                    "the election timeout must be at least twice the heartbeat interval, not " + electionTimeout
+                            + " beside " + heartbeat);
         }
     }
 

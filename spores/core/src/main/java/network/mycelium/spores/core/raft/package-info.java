@@ -30,8 +30,7 @@
 /// - Every wait has a bound: the window of a follower, the bytes that are not committed, the reads that wait.
 ///
 /// # Where it departs from the thesis (Ongaro, "Consensus: bridging theory and practice", 2014)
-/// - The disk is a journal that is only added to. A node may go on while it syncs; what depends on a write is held
-/// back.
+/// - The disk is an append-only journal. A node continues during a sync, and defers what depends on the write.
 /// - Heartbeats are messages of their own, so that a slow disk costs no leader its place.
 /// - Several voters may change at once; the joint configuration ends by itself (section 4.3 leaves that to a second
 /// call).

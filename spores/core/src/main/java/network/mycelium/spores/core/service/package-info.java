@@ -1,3 +1,2 @@
-/// Which node offers which service, by the latent records that there are: an index in memory. Pure; who lives
-/// is handed in with each question.
+/// A pure in-memory index of the services in the latent records. The caller supplies the membership with each query.
 package network.mycelium.spores.core.service;

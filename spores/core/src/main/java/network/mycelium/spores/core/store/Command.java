@@ -6,7 +6,7 @@ import network.mycelium.spores.Transaction;
 public sealed interface Command {
     /// Begins a session. Its number is in the [Result].
     ///
-    /// @param millis how long it lives after its last sign of life
+    /// @param millis how long the session lives after its last heartbeat
     /// @param owner who alone may use it; empty for the group itself
     record Open(long millis, String owner) implements Command {
         public Open(long millis) {
@@ -14,7 +14,7 @@ public sealed interface Command {
         }
     }
 
-    /// A sign of life. Each transaction is one, too.
+    /// A heartbeat. Each transaction also counts as one.
     record Renew(long session) implements Command {}
 
     /// Ends a session, with the keys that are bound to it.
@@ -24,8 +24,8 @@ public sealed interface Command {
     /// change.
     record Elapsed(long millis) implements Command {}
 
-    /// Revisions go on from a greater one, after keys came back from a backup: so tokens still grow, and who
-    /// watches reads all again.
+    /// Advances the revision after a restore from a backup, so that tokens still increase and watchers read all
+    /// keys again.
     record Advance(long revision) implements Command {}
 
     /// Does a transaction once.

@@ -61,7 +61,7 @@ final class Keyspace {
         revision++;
     }
 
-    /// Forgets all changes and goes on from a revision, unless it is behind that already.
+    /// Drops the change history and advances to a revision, unless the keyspace is already past it.
     void advance(long to) {
         if (to > revision) {
             history.clear();

@@ -31,7 +31,7 @@ import network.mycelium.spores.core.store.Result.Refused;
 ///
 /// - A revision counts the transactions that changed something. Each key knows at which it came and changed.
 /// - A transaction is done whole or not at all, and once, however often its client sends it.
-/// - A session ends when it gave no sign of life for its time. Time is what leaders counted while they led.
+/// - A session ends when it sent no heartbeat within its timeout. Only time that leaders counted applies.
 /// - What is too large, or too much, is refused, by every node alike. See [Limits].
 ///
 /// Threading: one call at a time.
@@ -78,7 +78,7 @@ public final class Store {
 
     /// What changed after a revision, in order.
     ///
-    /// @return empty if this node does not remember it all: read the range, and go on from [#revision()]
+    /// @return empty if the history is incomplete: read the range, and continue from [#revision()]
     public Optional<List<Event>> since(long revision, Range range) {
         return keys.since(revision, range);
     }
@@ -138,7 +138,7 @@ public final class Store {
         return !sessions.isEmpty();
     }
 
-    /// The same store, for who reads all of it while this one goes on. It remembers no changes.
+    /// A copy without the change history, which another thread can read while this store changes.
     public Store copy() {
         var copy = new Store(limits);
         copy.keys.restore(keys);

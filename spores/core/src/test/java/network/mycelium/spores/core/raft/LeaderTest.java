@@ -233,7 +233,7 @@ class LeaderTest {
         node.flush();
         assertThat(node.propose(new byte[1]))
                 .isInstanceOfSatisfying(
-                        Refused.class, r -> assertThat(r.message()).contains("goes to b"));
+                        Refused.class, r -> assertThat(r.message()).contains("transferred to b"));
         assertThat(world.take(TimeoutNow.class)).isEmpty();
         acknowledge("b", 1);
         assertThat(world.take(TimeoutNow.class)).hasSize(1);

@@ -21,7 +21,8 @@ public final class ProtectedKeys {
     public static Optional<String> denial(String caller, boolean inGroup, Commit commit) {
         Transaction transaction = commit.transaction();
         if (!FenceKeys.allow(caller, transaction)) {
-            return Optional.of("a member writes below fences/ only to take a fence itself; operators may do more");
+            return Optional.of("a member may write below fences/ only to acquire its own fencing lease; other"
+                    + " writes require an operator");
         }
         for (Operation write : AccessRules.writes(transaction).toList()) {
             Range range = AccessRules.range(write);

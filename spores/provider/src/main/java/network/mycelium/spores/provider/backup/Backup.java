@@ -134,7 +134,7 @@ public record Backup(long revision, List<KeyValue> keys) {
         byte[] body;
         try (InputStream in = Files.newInputStream(file)) {
             if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-                throw new IOException(file + " is no backup of a primary spore");
+                throw new IOException(file + " is not a backup of a primary spore");
             }
             hash = in.readNBytes(HASH);
             body = in.readNBytes(MAX_BYTES);

@@ -22,7 +22,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class PrimaryCheck implements HealthCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final String REMEDY =
-            "see that its members run and can be reached (`spore members`, `network nodes`)";
+            "check that its members are running and reachable (`spore members`, `network nodes`)";
 
     private final PrimaryGroup group;
     private final GroupAdmin admin;

@@ -20,7 +20,7 @@ import org.osgi.service.component.annotations.Reference;
 /// How full the primary spore is, and who leads, on the nodes that keep it.
 @Component
 public final class PrimaryMetrics implements MetricSource {
-    private static final int PATIENCE_MILLIS = 500;
+    private static final int TIMEOUT_MILLIS = 500;
 
     private final PrimaryGroup primary;
 
@@ -38,9 +38,9 @@ public final class PrimaryMetrics implements MetricSource {
         boolean leads = group.status().leads();
         CompletableFuture<List<Metric>> read = group.readLocal(store -> read(store, leads, group));
         try {
-            return read.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            return read.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("this node's part in the primary spore does not answer", e);
+            throw new IllegalStateException("this node's Raft member does not respond", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of();
@@ -66,7 +66,7 @@ public final class PrimaryMetrics implements MetricSource {
                 gauge("mycelium_spores_bytes", "Keys and values of the primary spore.", store.bytes()),
                 gauge(
                         "mycelium_spores_limit_bytes",
-                        "What they may take.",
+                        "The quota of the primary spore's keys and values.",
                         store.limits().bytes()));
     }
 

@@ -21,14 +21,14 @@ import org.osgi.service.component.annotations.Reference;
 /// The primary spore as a source of facts: keys and locks.
 @Component
 public final class PrimarySource implements SporeSource {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Coordination coordination;
     private final GroupAdmin admin;
 
     @Activate
     public PrimarySource(@Reference Coordination coordination, @Reference GroupAdmin admin) {
-        this.coordination = coordination.within(PATIENCE);
+        this.coordination = coordination.within(TIMEOUT);
         this.admin = admin;
     }
 
@@ -40,7 +40,7 @@ public final class PrimarySource implements SporeSource {
     @Override
     public State state() {
         try {
-            GroupState state = admin.state(PATIENCE);
+            GroupState state = admin.state(TIMEOUT);
             if (!state.leader().isEmpty()) {
                 return new State(
                         "%d members, revision %d, %d of %d MiB"
@@ -52,8 +52,7 @@ public final class PrimarySource implements SporeSource {
                         Optional.of(Duration.ZERO));
             }
             return new State(
-                    "reads only: it has no leader, and %d voters"
-                            .formatted(state.voters().size()),
+                    "read-only: no leader, %d voters".formatted(state.voters().size()),
                     coordination.readStale(Range.of(""), 0).age());
         } catch (CoordinationException e) {
             return new State(e.getMessage(), Optional.empty());

@@ -42,7 +42,7 @@ public final class QuotaCheck implements HealthCheck {
                 store.bytes() < limit / 5 * 4
                         ? List.of()
                         : List.of(new Problem(
-                                "keys take %s, and nothing is written beyond that".formatted(taken),
-                                "delete keys that nobody needs: `spore get '' --prefix` shows them")));
+                                "keys use %s; writes above the quota are refused".formatted(taken),
+                                "delete unused keys; `spore get '' --prefix` lists all keys")));
     }
 }

@@ -26,7 +26,8 @@ public final class FenceKeys {
 
     private FenceKeys() {}
 
-    /// Whether a member that is no operator may do this. An operator may do all, for he must be able to repair.
+    /// Whether a member that is not an operator may do this. Operators may do everything, so that they can
+    /// repair.
     ///
     /// @param caller the member's peer id
     public static boolean allow(String caller, Transaction transaction) {

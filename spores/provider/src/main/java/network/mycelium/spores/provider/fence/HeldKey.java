@@ -7,7 +7,7 @@ import network.mycelium.spores.Session;
 /// another
 /// term in time: its holder has lost the fence then, and another node may have it.
 ///
-/// Threading: safe from any thread.
+/// Thread-safe.
 final class HeldKey implements AutoCloseable {
     private final Session session;
     private final long number;

@@ -35,11 +35,11 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// Grants a network's fences by its primary spore.
 ///
-/// - A fence is a key that ends with a session of its own. The session lives for a term, by the time that the group
-/// counts, and each renewal is a sign of life. The key's first revision is the fence's number.
+/// - A fencing lease is a key that ends with its own session. The session lives for one term of the group's time, and
+///   each renewal is a heartbeat. The key's first revision is the lease's number.
 /// - Which epoch it is stands in a key, too. A greater one begins when the group does, when an operator forced another
 /// group, and when a node comes that has seen a greater one. Nothing is granted in its first term.
-/// - Fences outlive this object by a term: a new version of the component goes on with them.
+/// - Leases outlive this object by one term, so that a new version of the component can renew them.
 @Component
 public final class PrimaryFencing implements FencingAuthority {
     private static final String HELD = FenceKeys.HELD;
@@ -164,7 +164,8 @@ public final class PrimaryFencing implements FencingAuthority {
         }
         return new FencingException(
                 Kind.HELD,
-                "Fences are given %d s after the primary spore began: those before must have ended."
+                ("Fencing leases are granted %d s after the primary spore started, when all"
+                                + " earlier leases have expired.")
                         .formatted(terms.get().toSeconds()));
     }
 
@@ -173,7 +174,8 @@ public final class PrimaryFencing implements FencingAuthority {
     }
 
     private static FencingException unavailable(CoordinationException e) {
-        return new FencingException(Kind.UNAVAILABLE, "The primary spore gives no fence: " + e.getMessage(), e);
+        return new FencingException(
+                Kind.UNAVAILABLE, "The primary spore cannot grant a fencing lease: " + e.getMessage(), e);
     }
 
     /// Has a greater epoch begin where that is due.
@@ -213,7 +215,11 @@ public final class PrimaryFencing implements FencingAuthority {
             }
         }
         if (begins) {
-            LOG.log(Level.INFO, "the primary spore gives fences of the epoch {0} in {1} s", next, term.toSeconds());
+            LOG.log(
+                    Level.INFO,
+                    "the primary spore grants fencing leases of epoch {0} in {1} s",
+                    next,
+                    term.toSeconds());
         }
     }
 

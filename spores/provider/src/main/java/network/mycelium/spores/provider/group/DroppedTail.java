@@ -59,7 +59,7 @@ final class DroppedTail {
         if (!tail.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "the group {0} took the place of {1}. {2} entries were here alone, and are dropped: {3}",
+                    "the group {0} replaced {1}. {2} entries existed only on this node, and are dropped: {3}",
                     next.group(),
                     group,
                     tail.size(),
@@ -76,7 +76,7 @@ final class DroppedTail {
                             .collect(Collectors.joining(", "))
                     : command.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT) + " a session";
         } catch (IllegalArgumentException e) {
-            return "what cannot be read";
+            return "an unreadable entry";
         }
     }
 

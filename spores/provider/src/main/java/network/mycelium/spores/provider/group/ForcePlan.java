@@ -59,7 +59,7 @@ public record ForcePlan(Founding founding, Supplier<String> preview) {
                                 silent.isEmpty() ? "none" : String.join(", ", silent),
                                 silent.size(),
                                 known.voters().size());
-        return "This node has heard no leader for %d s. %s".formatted(silence.toSeconds(), voters);
+        return "This node has had no contact with a leader for %d s. %s".formatted(silence.toSeconds(), voters);
     }
 
     private static String data(ClusterView network, Reports.Survivor heir, Optional<Store> store) {

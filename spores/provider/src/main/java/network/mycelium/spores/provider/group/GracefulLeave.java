@@ -13,7 +13,7 @@ import network.mycelium.spores.provider.raft.Group;
 /// How a member goes in good order, so that the others need not notice that it is silent first. Takes one
 /// second at most, for all may go at once: who does not answer in that time will find out by itself.
 final class GracefulLeave {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private GracefulLeave() {}
 
@@ -22,10 +22,11 @@ final class GracefulLeave {
         if (!voters.contains(self) || voters.size() == 1 || group.stopped().isPresent()) {
             return;
         }
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         try {
             if (voters.size() == 2) {
-                // Both must acknowledge. Only a leader can take itself out, and the other one then goes on alone.
+                // Both must acknowledge. Only a leader can remove itself, and the other member then continues
+                // alone.
                 if (!group.status().leads()) {
                     group.takeOver();
                     await(() -> group.status().leads(), end);
@@ -38,14 +39,17 @@ final class GracefulLeave {
                         .filter(voter -> !voter.equals(self))
                         .findFirst()
                         .orElseThrow();
-                group.transfer(next).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+                group.transfer(next).get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
             }
             await(() -> !group.status().leads(), end);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             System.getLogger(GracefulLeave.class.getName())
-                    .log(System.Logger.Level.INFO, "the group was left without a word: {0}", e.getMessage());
+                    .log(
+                            System.Logger.Level.INFO,
+                            "this node could not leave the group gracefully: {0}",
+                            e.getMessage());
         }
     }
 

@@ -53,20 +53,21 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     private final Candidates candidates;
     private final Members members;
     private final Membership membership;
-    private final long patienceMillis;
+    private final long leaderTimeoutMillis;
     private final LongSupplier clock;
     private volatile Member member;
-    private volatile String why = "it has just been loaded";
+    private volatile String why = "the component spores is starting";
     private long led;
 
-    /// @param patience without a leader for so long, a member asks itself whether it still belongs to the group
+    /// @param leaderTimeout after this long without a leader, a member checks whether it still belongs to the
+    ///     group
     /// @param clock milliseconds that only grow
     GroupKeeper(
             ClusterView network,
             GroupLogs logs,
             Members members,
             Membership membership,
-            Duration patience,
+            Duration leaderTimeout,
             LongSupplier clock) {
         this.network = network;
         this.logs = logs;
@@ -74,7 +75,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         this.candidates = new Candidates(network);
         this.members = members;
         this.membership = membership;
-        this.patienceMillis = patience.toMillis();
+        this.leaderTimeoutMillis = leaderTimeout.toMillis();
         this.clock = clock;
     }
 
@@ -100,7 +101,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
             }
             return member != null && tend(member);
         } catch (IdentityException e) {
-            tell("it cannot be begun yet: " + e.getMessage());
+            tell("the Raft group cannot be created yet: " + e.getMessage());
             return false;
         } catch (StorageException e) {
             tell("this node's journal of the group cannot be used: " + e.getMessage());
@@ -137,7 +138,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     private boolean begin() throws IdentityException {
         Optional<String> founder = network.founder();
         if (founder.isPresent()) {
-            tell("nobody has begun it yet; " + founder.get());
+            tell("the Raft group does not exist yet; " + founder.get());
             network.second();
             return false;
         }
@@ -175,7 +176,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         }
         member = new Member(journal, name, group);
         led = clock.getAsLong();
-        LOG.log(Level.INFO, "this node takes part in the group {0} as {1}", journal.group(), name);
+        LOG.log(Level.INFO, "this node is a member of the group {0} as {1}", journal.group(), name);
     }
 
     private void leave(Member old) throws StorageException {
@@ -186,7 +187,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "a member did not end in good order", e);
+                LOG.log(Level.WARNING, "a Raft member did not shut down cleanly", e);
             }
             logs.close(old.journal());
         }
@@ -198,7 +199,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         Raft.Status status = own.group().status();
         Optional<String> stopped = own.group().stopped();
         if (stopped.isPresent()) {
-            tell("this node's member takes no part: " + stopped.get());
+            tell("this node's Raft member has stopped: " + stopped.get());
         } else if (!status.leader().isEmpty()) {
             led = clock.getAsLong();
             tell("");
@@ -206,7 +207,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         } else if (status.configuration().members().contains(own.name())) {
             await(own, status.configuration());
         } else {
-            tell(members().isEmpty() ? "none of its members is heard" : "");
+            tell(members().isEmpty() ? "no member of the Raft group is reachable" : "");
         }
         return false;
     }
@@ -241,18 +242,19 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
 
     /// There is no leader, or this node was removed and did not hear of it.
     private void await(Member own, Configuration configuration) {
-        if (clock.getAsLong() - led < patienceMillis) {
+        if (clock.getAsLong() - led < leaderTimeoutMillis) {
             return;
         }
         Reports reports = Reports.of(network, own.journal().group());
         if (reports.leader().isEmpty()) {
             tell(LostMajority.told(configuration, network));
         } else if (reports.goesOnWithout(own.journal().mark(), configuration)) {
-            LOG.log(Level.INFO, "this node belongs to the group no more");
+            LOG.log(Level.INFO, "this node is no longer a member of the group");
             leave(own);
             logs.remove(own.journal());
         } else {
-            tell("%s leads it, but this node hears nothing from there: it is cut off, or a copy of it runs elsewhere"
+            tell(("%s is the leader, but this node receives nothing from it: this node is cut off,"
+                            + " or a copy of it runs elsewhere")
                     .formatted(network.name(reports.leader().orElseThrow().peer())));
         }
     }
@@ -344,8 +346,8 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         return why;
     }
 
-    /// Stops in good order. Of two members the one that goes leaves the group to the other, which can go on
-    /// alone; of more, a leader hands over.
+    /// Stops gracefully. One of two members leaves the group, so that the other can continue alone. In a larger
+    /// group, a leader transfers its leadership.
     @Override
     public void close() {
         Member own = member;
@@ -366,7 +368,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     ForcePlan plan() {
         Member own = member;
         if (own == null) {
-            throw new IllegalStateException("This node takes no part in the primary spore: " + why + ".");
+            throw new IllegalStateException("This node is not a member of the primary spore: " + why + ".");
         }
         return ForcePlan.of(network, own.journal(), own.group(), () -> logs.store(own.journal()));
     }
@@ -379,7 +381,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         long epoch = plan.founding().epoch();
         if (!arbiter.test(epoch)) {
             throw new IllegalStateException(
-                    "Another part of the network goes on: it has taken the epoch " + epoch + ".");
+                    "Another partition of the network continues the group: it has claimed epoch " + epoch + ".");
         }
         return network.found(plan.founding(), false);
     }

@@ -28,9 +28,8 @@ import network.mycelium.storage.Log;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.Stores;
 
-/// The journals of this node's members of groups. Their names tell all that is needed to go on after a restart:
-/// the group, and the member's mark. Usually there is one; for a moment two, while a later group takes the
-/// place of another.
+/// The Raft journals on this node. A name has all that a restart requires: the group and the member's mark. There is
+/// usually one journal, and briefly two while a later group replaces an earlier one.
 final class GroupLogs {
     /// A snapshot of 64 MiB, the log behind it, and the same once more while one takes the other's place. A member that
     /// came back with an old one could vote against what it voted for: without it, it is a new member.

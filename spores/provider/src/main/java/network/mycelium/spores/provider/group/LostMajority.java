@@ -24,11 +24,11 @@ final class LostMajority {
     static String told(Configuration group, ClusterView network) {
         List<String> silent = silent(group, network);
         int voters = group.voters().size();
-        return "it has no majority, so it writes nothing: %d of %d members must answer%s. %s"
+        return ("the Raft group has no majority, so writes are refused: %d of %d members must" + " respond%s. %s")
                 .formatted(
                         voters / 2 + 1,
                         voters,
-                        silent.isEmpty() ? "" : ", and these are silent: " + String.join(", ", silent),
-                        "It goes on when they do, or when an operator gives `spore force` on his own node");
+                        silent.isEmpty() ? "" : ", and these are unreachable: " + String.join(", ", silent),
+                        "Restart or reconnect them, or run `spore force` on an operator's node");
     }
 }

@@ -103,7 +103,7 @@ final class Membership {
                 .filter(learner -> gone.contains(learner) || !wanted.contains(learner))
                 .findFirst();
         if (idle.isPresent()) {
-            return Optional.of(new Step(List.of(Change.removed(idle.get())), "it is not needed any more"));
+            return Optional.of(new Step(List.of(Change.removed(idle.get())), "a learner is no longer needed"));
         }
         Optional<String> leaver = leaver(group, wanted, gone, self);
         return wanted.stream()
@@ -164,16 +164,16 @@ final class Membership {
     }
 
     private static String why(String member, Set<String> gone) {
-        return gone.contains(member) ? "one is gone" : "one is not needed any more";
+        return gone.contains(member) ? "a member is unreachable" : "a member is no longer needed";
     }
 
     private static Step welcome(Configuration group, String newcomer, Optional<String> leaver, Set<String> gone) {
         if (!group.learners().contains(newcomer)) {
-            return new Step(List.of(Change.learner(newcomer)), "it is to vote when it has caught up");
+            return new Step(List.of(Change.learner(newcomer)), "the new member votes when it has caught up");
         }
         return leaver.map(
                         member -> new Step(List.of(Change.voter(newcomer), Change.removed(member)), why(member, gone)))
-                .orElseGet(() -> new Step(List.of(Change.voter(newcomer)), "there is a place for it"));
+                .orElseGet(() -> new Step(List.of(Change.voter(newcomer)), "the group needs another voter"));
     }
 
     /// Whether more than half of those who vote after it are there.

@@ -45,7 +45,7 @@ import org.osgi.service.metatype.annotations.Designate;
         configurationPid = SporesConfig.PID)
 @Designate(ocd = SporesConfig.class)
 public final class PrimarySpore implements PrimaryGroup, StatusLine {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration AGAIN = Duration.ofSeconds(5);
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration BUSY = Duration.ofMillis(100);
@@ -90,7 +90,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
                         SavedKeys.of(context)),
                 this::member,
                 new Membership(TimeUnit.SECONDS.toMillis(grace)),
-                PATIENCE,
+                TIMEOUT,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
@@ -117,7 +117,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         return busy ? BUSY : PERIOD;
     }
 
-    /// Goes on with what is left of the group if a place that all may reach says that nobody else does.
+    /// Continues with the remaining members if the arbiter confirms that no other partition does.
     private void arbitrate() {
         EpochArbiter place = arbiter;
         long now = System.nanoTime();
@@ -130,7 +130,10 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
                 try {
                     return place.take(epoch);
                 } catch (IOException e) {
-                    LOG.log(Level.WARNING, "nobody says whether this part may go on: {0}", e.getMessage());
+                    LOG.log(
+                            Level.WARNING,
+                            "no seed spore can decide whether this partition may continue: {0}",
+                            e.getMessage());
                     return false;
                 }
             }));
@@ -165,8 +168,8 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
 
     /// Gives the group to what is left of it, by an operator's word.
     ///
-    /// @return what to tell him
-    /// @throws IllegalStateException if there is nothing to force, or nobody to go on
+    /// @return the message for the operator
+    /// @throws IllegalStateException if there is nothing to force, or no member can continue
     /// @throws IdentityException if this node may not say that
     public String force(ForcePlan confirmed) throws IdentityException {
         if (!plan().founding().equals(confirmed.founding())) {
@@ -175,12 +178,15 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         return keeper.force(confirmed, epoch -> {
             EpochArbiter place = arbiter;
             try {
-                // His word counts also where the place cannot be reached.
+                // The operator's decision also applies when the arbiter is unreachable.
                 if (place != null && !place.take(epoch)) {
-                    LOG.log(Level.WARNING, "the epoch {0} was taken by others, and an operator goes on with it", epoch);
+                    LOG.log(
+                            Level.WARNING,
+                            "another partition has claimed epoch {0}, and an operator forces it anyway",
+                            epoch);
                 }
             } catch (IOException e) {
-                LOG.log(Level.WARNING, "the epoch {0} is taken without the seed spore: {1}", epoch, e.getMessage());
+                LOG.log(Level.WARNING, "epoch {0} is claimed without the seed spore: {1}", epoch, e.getMessage());
             }
             return true;
         });

@@ -20,8 +20,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// Has the voters of the primary spore go through a roll-out one after the other: see [Restarts]. The turn is a
-/// lock, which ends with this node.
+/// Makes the voters of the primary spore restart one at a time in a rollout: see [Restarts]. The turn is a lock,
+/// which is released when this node stops.
 @Component
 public final class RestartGate implements RolloutGate {
     /// What stops this node's member when it is updated.
@@ -29,7 +29,7 @@ public final class RestartGate implements RolloutGate {
 
     private static final String TURN = "spores/restart";
     private static final Duration LIFE = Duration.ofSeconds(10);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /// Not asked for so long, the turn goes to the next.
     private static final Duration FORGOTTEN = Duration.ofSeconds(15);
     /// Who may go fetches the new version first, and may ask nothing while it does.
@@ -94,7 +94,7 @@ public final class RestartGate implements RolloutGate {
 
     private void take() {
         try (Session session = store.open(LIFE);
-                Lock lock = session.lock(TURN, self, PATIENCE)) {
+                Lock lock = session.lock(TURN, self, TIMEOUT)) {
             began(System.nanoTime());
             while (lock.isHeld() && isWanted()) {
                 Thread.sleep(Duration.ofMillis(500));

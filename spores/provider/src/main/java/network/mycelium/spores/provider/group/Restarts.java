@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.Optional;
 import network.mycelium.spores.core.raft.membership.Configuration;
 
-/// Whether a node may stop to be updated. The voters do so one after the other, and only while all of them are
-/// there: so no roll-out takes the majority from the group, however many nodes it changes at a time.
+/// Whether a node may stop for an update. Voters stop one at a time, and only while all of them are alive. So the
+/// group keeps its majority, however many nodes a rollout updates at once.
 ///
 /// Whose turn it is they agree on by a lock. What is heard of the others is some seconds old, so who got the
 /// turn waits until it would have heard that the one before has gone.
@@ -30,10 +30,10 @@ final class Restarts {
                 .filter(voter -> !here.contains(voter))
                 .findFirst();
         if (silent.isPresent()) {
-            return Optional.of("another node that votes in the primary spore is not there: see `spore members`");
+            return Optional.of("another voter of the primary spore is unavailable: see `spore members`");
         }
         return held.filter(time -> time.compareTo(SETTLED) >= 0).isPresent()
                 ? Optional.empty()
-                : Optional.of("nodes that vote in the primary spore go one after the other");
+                : Optional.of("voters of the primary spore restart one at a time");
     }
 }

@@ -81,7 +81,7 @@ final class Succession {
             if (Reports.of(network, journal.group()).leader().isEmpty()) {
                 throw e;
             }
-            LOG.log(Level.WARNING, "the journal of the group is damaged and is begun anew from the others", e);
+            LOG.log(Level.WARNING, "the journal of the group is damaged, and is rebuilt from the other members", e);
             logs.remove(journal);
             return false;
         }

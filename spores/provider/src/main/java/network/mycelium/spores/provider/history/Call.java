@@ -9,7 +9,7 @@ import network.mycelium.node.command.Json;
 /// A line of a history: a client asks for something, or is told what came of it. Checkers of histories, such as
 /// Jepsen's Knossos and Porcupine, read it with little work.
 ///
-/// @param process the client. One that was not told what came of a call goes on under another number
+/// @param process the client. After a call with an unknown outcome, it continues under a new number
 /// @param value what was read, or is to be written; empty for no value, and for what is not known yet
 /// @param old what a `cas` expects; empty for no value
 /// @param time in nanoseconds since the history began

@@ -19,8 +19,8 @@ import network.mycelium.spores.Transaction.Condition.HasValue;
 import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation.Put;
 
-/// Clients that read and write a few keys at the same time, by chance, and put on record what they were told:
-/// whoever doubts that the primary spore is linearizable has that checked.
+/// Concurrent clients that read and write a few keys at random and record the responses, as input for a
+/// linearizability checker.
 public final class History {
     /// Keys that it uses, each with a number behind it. They are deleted before it begins.
     public static final String KEYS = "history/";

@@ -16,7 +16,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 
 /// When this node compares its records with whom: with each that it dialled, and now and then with one of its
-/// neighbours. Safe from any thread.
+/// neighbours. Thread-safe.
 final class Comparisons implements ConnectionListener {
     private static final long PERIOD = 30_000;
     /// After something was found to be missing, or a member came or went.
@@ -77,7 +77,7 @@ final class Comparisons implements ConnectionListener {
             }
             last = KeptRecords.now();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "no comparison of latent records with {0}: {1}", neighbour, e.getMessage());
+            LOG.log(Level.DEBUG, "cannot sync latent records with {0}: {1}", neighbour, e.getMessage());
             soon();
         }
     }

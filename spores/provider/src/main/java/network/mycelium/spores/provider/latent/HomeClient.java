@@ -23,13 +23,13 @@ import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
 
 /// Asks its homes who offers a service, on a node that keeps no records of others. While none answers it goes
-/// by what was answered before. Safe from any thread.
+/// by what was answered before. Thread-safe.
 final class HomeClient implements ConnectionListener {
     /// For so many milliseconds an answer is taken as the present one.
     private static final long FRESH = 2_000;
     /// After so many it is looked again who there is, and a home is asked for further ones.
     private static final long LOOK = 30_000;
-    /// Services that were asked for lately; beyond that all are asked for anew.
+    /// The most services whose last lookup is remembered; beyond that, all are looked up again.
     private static final int MAX_ASKED = 1_000;
 
     private static final String RHIZOMORPH = "rhizomorph";
@@ -47,7 +47,7 @@ final class HomeClient implements ConnectionListener {
     private long looked;
     private long digested;
     private volatile boolean came;
-    private volatile String last = "no home was asked yet";
+    private volatile String last = "no home node was queried yet";
 
     HomeClient(PeerId self, Members members, KeptRecords records, LatentExchange exchange) {
         this.self = self;
@@ -58,7 +58,7 @@ final class HomeClient implements ConnectionListener {
         this.digested = looked;
     }
 
-    /// Whoever keeps records is told that of this node.
+    /// Sends this node's record to each peer that stores records.
     @Override
     public void identified(PeerInfo peer) {
         if (exchange.isNeighbour(peer)) {
@@ -93,7 +93,7 @@ final class HomeClient implements ConnectionListener {
         }
         if (!next.isEmpty()) {
             homes.allFailed(KeptRecords.now());
-            last = "none of %d homes answers, so what is known is old".formatted(next.size());
+            last = "none of %d home nodes responds, so the data may be outdated".formatted(next.size());
             looked = now - LOOK;
         }
     }
@@ -144,7 +144,7 @@ final class HomeClient implements ConnectionListener {
         var asking = new FutureTask<>(() -> exchange.ask(home, locations, question));
         Thread thread = Thread.ofVirtual().name("question to " + home).start(asking);
         try {
-            LatentExchange.Answer answer = asking.get(Homes.PATIENCE, TimeUnit.MILLISECONDS);
+            LatentExchange.Answer answer = asking.get(Homes.TIMEOUT, TimeUnit.MILLISECONDS);
             records.take(answer.records(), home);
             last = "answered by %s (%s)"
                     .formatted(home, homes.source(home).name().toLowerCase(Locale.ROOT));
@@ -154,7 +154,7 @@ final class HomeClient implements ConnectionListener {
             }
             return true;
         } catch (ExecutionException | TimeoutException e) {
-            LOG.log(Level.DEBUG, "{0} does not tell who offers {1}: {2}", home, service, e);
+            LOG.log(Level.DEBUG, "{0} did not respond to the lookup of {1}: {2}", home, service, e);
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

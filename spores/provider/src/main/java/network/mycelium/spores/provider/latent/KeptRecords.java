@@ -23,7 +23,7 @@ import network.mycelium.spores.core.latent.Outcome;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.core.latent.UnverifiedRecord;
 
-/// The records that this node keeps, and who was caught telling what cannot be. Safe from any thread.
+/// The records that this node keeps, and who was caught telling what cannot be. Thread-safe.
 public final class KeptRecords {
     /// What was found, beyond which the oldest goes.
     static final int MAX_EVIDENCE = 100;
@@ -66,7 +66,8 @@ public final class KeptRecords {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /// As the others' clocks say, so that a wrong one here makes nobody else look like a liar.
+    /// The time by the other members' clocks, so that a wrong local clock does not make their records look
+    /// invalid.
     long clock() {
         return clock.millis() - members.ahead().toMillis();
     }
@@ -91,7 +92,7 @@ public final class KeptRecords {
     }
 
     private void note(Evidence found) {
-        LOG.log(Level.WARNING, "{0}: {1}; the record is not believed", found.against(), found.why());
+        LOG.log(Level.WARNING, "invalid latent record from {0}: {1}", found.against(), found.why());
         witness.accept(found);
         evidence.addFirst(new Found(clock(), found));
         if (evidence.size() > MAX_EVIDENCE) {

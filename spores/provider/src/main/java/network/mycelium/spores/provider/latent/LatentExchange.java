@@ -25,8 +25,7 @@ import network.mycelium.support.gossip.AntiEntropy;
 import network.mycelium.support.gossip.AntiEntropy.Limits;
 import network.mycelium.support.gossip.AntiEntropy.Result;
 
-/// Latent records on their way: news to three neighbours, and comparisons, each on a stream of its own. Safe
-/// from any thread.
+/// Latent records on their way: news to three neighbours, and comparisons, each on a stream of its own. Thread-safe.
 final class LatentExchange implements ProtocolHandler, AutoCloseable {
     static final String PROTOCOL = "/mycelium/latent/1.0.0";
 
@@ -37,7 +36,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     /// A queue has each author once, and `Exchange.tell` limits the size of a message.
     private static final Limits LIMITS = new Limits(Long.MAX_VALUE, Long.MAX_VALUE, 30);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// What a home answered.
     ///
@@ -116,7 +115,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     /// @throws IllegalArgumentException if it answers nonsense, or with a digest that it did not sign
     Answer ask(PeerId home, List<Multiaddr> locations, Message question) throws IOException {
         try (Stream stream = host.connect(home, locations).open(PROTOCOL)) {
-            stream.timeout(PATIENCE);
+            stream.timeout(TIMEOUT);
             Delimited.write(stream, question.toBytes());
             Message answer = read(stream);
             return new Answer(
@@ -139,7 +138,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
         Connection connection =
                 host.connection(to).orElseThrow(() -> new IOException(to + " is not connected any more"));
         Stream stream = connection.open(PROTOCOL);
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         return stream;
     }
 
@@ -178,14 +177,14 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
         synchronized (answering) {
             if (answering.merge(peer, 1, Integer::sum) > MAX_STREAMS) {
                 answering.merge(peer, -1, Integer::sum);
-                throw new IOException("%s tells latent records on %d streams already".formatted(peer, MAX_STREAMS));
+                throw new IOException("%s already has %d open streams for latent records".formatted(peer, MAX_STREAMS));
             }
         }
         try {
-            stream.timeout(PATIENCE);
+            stream.timeout(TIMEOUT);
             answer(stream);
         } catch (IllegalArgumentException e) {
-            throw new IOException(peer + " tells latent records in a way that is not understood", e);
+            throw new IOException(peer + " sent invalid latent records", e);
         } finally {
             synchronized (answering) {
                 answering.computeIfPresent(peer, (one, streams) -> streams > 1 ? streams - 1 : null);

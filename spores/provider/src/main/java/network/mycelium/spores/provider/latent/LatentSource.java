@@ -34,7 +34,7 @@ public final class LatentSource implements SporeSource {
         long heard = all.stream()
                 .filter(one -> spore.living().contains(one.author()))
                 .count();
-        return new State("records of %d members, %d of them heard".formatted(all.size(), heard), spore.age());
+        return new State("records of %d members, %d of them alive".formatted(all.size(), heard), spore.age());
     }
 
     /// @param name of a node, or its peer id
@@ -51,9 +51,9 @@ public final class LatentSource implements SporeSource {
 
     private String text(SignedRecord signed) {
         LatentRecord record = signed.record();
-        return "%s; at %s; health %d %%; reserved: processors %d %%, memory %d %%, disk %d %%; %d services"
+        return "%s; at %s; health %d %%; reserved: CPU %d %%, memory %d %%, disk %d %%; %d services"
                 .formatted(
-                        spore.living().contains(signed.author()) ? "heard" : "not heard",
+                        spore.living().contains(signed.author()) ? "alive" : "unreachable",
                         record.locations().isEmpty()
                                 ? "no address"
                                 : record.locations().getFirst(),

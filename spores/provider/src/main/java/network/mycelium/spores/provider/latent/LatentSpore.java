@@ -27,7 +27,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// The latent spore: what all members tell of themselves, and what this one tells. It is there while the node
-/// belongs to a network. Safe from any thread.
+/// belongs to a network. Thread-safe.
 @Component(service = LatentSpore.class, immediate = true, configurationPid = "network.mycelium.spores")
 public final class LatentSpore {
     /// What a client keeps of answers.
@@ -50,7 +50,7 @@ public final class LatentSpore {
 
     private static final Duration LOOK = Duration.ofSeconds(1);
     /// Neighbours that go at the same time answer no more.
-    private static final Duration FAREWELL = Duration.ofMillis(500);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(500);
     /// News that come close together go together.
     private static final Duration GATHER = Duration.ofMillis(50);
 
@@ -244,7 +244,7 @@ public final class LatentSpore {
             last = author.last(last, records.clock());
         }
         sign(last);
-        exchange.flushAndWait(FAREWELL);
+        exchange.flushAndWait(LEAVE_TIMEOUT);
         exchange.close();
     }
 }

@@ -13,7 +13,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
-/// Who belongs to the network and who is heard, as a node knows it. Safe from any thread.
+/// Who belongs to the network and who is heard, as a node knows it. Thread-safe.
 public interface Members extends Predicate<PeerId> {
     /// Also this node.
     Set<PeerId> living();

@@ -39,7 +39,7 @@ public final class TamperCheck implements HealthCheck {
                 .filter(found -> found.at() >= since)
                 .collect(Collectors.groupingBy(found -> found.evidence().against()));
         return new Finding(
-                "%d of members".formatted(records.all().size()),
+                "%d stored".formatted(records.all().size()),
                 recent.entrySet().stream()
                         .sorted(Map.Entry.comparingByKey())
                         .map(one -> problem(one.getKey(), one.getValue()))
@@ -48,11 +48,11 @@ public final class TamperCheck implements HealthCheck {
 
     private static Problem problem(PeerId member, List<Found> found) {
         return new Problem(
-                "%s tells what cannot be, %d times in an hour; last: %s"
+                "%s sent %d invalid records in the last hour; latest: %s"
                         .formatted(
                                 member,
                                 found.size(),
                                 found.getFirst().evidence().why()),
-                "see that its clock is right and that no other node has a copy of its key; else `network revoke`");
+                "check its clock, and that no other node has a copy of its key; otherwise run" + " `network revoke`");
     }
 }

@@ -31,8 +31,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// The managers as this node knows them. It gives the offices while it leads the primary spore's group, and does what
-/// belongs to those that it has itself. Who holds an office stands in a key, with what he says.
+/// The managers as this node knows them. It assigns the offices while it leads the primary spore, and performs the
+/// duties of its own offices. A key stores each office's holder and report.
 ///
 /// Threading: one thread looks once a second, another one follows the keys; all else may come from any.
 @Component(service = {Management.class, RolloutGate.class, Managers.class})
@@ -64,7 +64,7 @@ public final class Managers implements Management, RolloutGate {
     private final ControlLoop following = ControlLoop.adaptive("managers' keys", PERIOD, this::follow);
 
     private volatile Map<Office, Holder> holders = Map.of();
-    private volatile Standing standing = new Standing(State.SOUGHT, "none is chosen yet");
+    private volatile Standing standing = new Standing(State.SOUGHT, "no manager is elected yet");
     private volatile boolean reached;
 
     @Activate
@@ -107,7 +107,7 @@ public final class Managers implements Management, RolloutGate {
         try {
             look(nodes.get());
         } catch (CoordinationException e) {
-            LOG.log(Level.DEBUG, "managers are not chosen or heard now: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "cannot elect or read the managers: {0}", e.getMessage());
         }
     }
 
@@ -182,17 +182,17 @@ public final class Managers implements Management, RolloutGate {
         Map<Office, Holder> all = holders;
         Holder first = all.get(Office.NETWORK);
         if (first == null) {
-            return new Standing(State.SOUGHT, group.why().isEmpty() ? "none is chosen yet" : group.why());
+            return new Standing(State.SOUGHT, group.why().isEmpty() ? "no manager is elected yet" : group.why());
         }
         boolean alive =
                 now.stream().anyMatch(node -> node.alive() && node.peer().equals(first.peer()));
         if (alive && reached) {
-            return new Standing(State.HEARD, "%s looks after the network".formatted(name(first.peer(), now)));
+            return new Standing(State.HEARD, "%s manages the network".formatted(name(first.peer(), now)));
         }
         State state = standing.state() == State.SOUGHT ? State.SOUGHT : State.LOST;
         return new Standing(
                 state,
-                alive ? "the primary spore is not reached" : "%s is not heard".formatted(name(first.peer(), now)));
+                alive ? "the primary spore is unreachable" : "%s is unreachable".formatted(name(first.peer(), now)));
     }
 
     private static String name(String peer, List<NodeReport> now) {

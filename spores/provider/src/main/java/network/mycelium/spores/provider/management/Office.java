@@ -11,7 +11,7 @@ import java.util.Map;
 enum Office {
     /// Says who is missing, and what does not run as it is directed.
     NETWORK,
-    /// Holds roll-outs up while too many nodes are away.
+    /// Pauses rollouts while too many nodes are unreachable.
     UPDATES,
     /// Says where settings that are directed do not hold.
     CONFIGURATION;
@@ -27,7 +27,8 @@ enum Office {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Who should have each office: whoever has it while he can, else who has the fewest.
+    /// Assigns each office: its holder keeps it while eligible, and otherwise the node with the fewest offices
+    /// gets it.
     ///
     /// @param now peer ids of those who have one
     /// @param able peer ids of those who could have one; none leaves all as it is

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.component.Director.NodeReport;
 
-/// Holds roll-outs up while more than a fifth of the members went away lately, whatever took them: several roll-outs at
-/// once may restart more nodes than each of them allows. One node may always be away.
+/// Pauses rollouts while more than a fifth of the members recently became unreachable, for any reason. Concurrent
+/// rollouts may restart more nodes than each of them allows. One node may always be unreachable.
 final class UpdatePause implements Duty {
     static final String GO = "roll-outs may go on";
     private static final String WAIT = "%d of %d members went away in the last minutes: %s";

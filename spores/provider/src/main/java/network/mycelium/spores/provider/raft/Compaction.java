@@ -44,7 +44,10 @@ final class Compaction {
                 byte[] data = StoreCodec.encode(copy);
                 events.accept(() -> raft.compact(index, data));
             } catch (RuntimeException | Error e) {
-                LOG.log(Level.WARNING, "no snapshot of " + name + " until its log has grown by as much again", e);
+                LOG.log(
+                        Level.WARNING,
+                        "cannot take a snapshot of " + name + "; retrying when its log has grown by the same amount",
+                        e);
             }
             events.accept(() -> {
                 compacted = raft.logBytes();

@@ -42,10 +42,9 @@ import network.mycelium.support.driver.JournalWriter;
 /// A member of a group on this node, with its copy of the store. One thread gives the core its events; who asks
 /// gets a future.
 ///
-/// If the disk fails, the member stops for good and all futures fail: it may not go on with less than it
-/// promised.
+/// If the disk fails, the member stops permanently and all futures fail, because it could break a promise otherwise.
 ///
-/// Threading: safe from any thread. Futures complete on the group's thread, so what follows them must be short.
+/// Thread-safe. Futures complete on the group's thread, so what follows them must be short.
 public final class Group implements Raft.Output, AutoCloseable {
     /// Events that wait; more messages are dropped, more requests refused.
     static final int MAX_EVENTS = 100_000;
@@ -112,8 +111,7 @@ public final class Group implements Raft.Output, AutoCloseable {
         this.peers = new Peers(host, group, name, admitted, this::received, this::lost);
     }
 
-    /// A member that goes on with what is in its log; the journal of a group begins with a snapshot of its
-    /// first member.
+    /// Starts a member from its log. The journal of a group begins with a snapshot of its first member.
     ///
     /// @param admitted who may take part at all
     /// @throws network.mycelium.storage.StorageException if the log is damaged: this member can take no part
@@ -251,7 +249,7 @@ public final class Group implements Raft.Output, AutoCloseable {
         return ask(() -> raft.transfer(to, now()), CompletableFuture::complete);
     }
 
-    /// Takes the leadership from whoever has it: see [Raft#takeOver].
+    /// Takes the leadership from the current leader: see [Raft#takeOver].
     public void takeOver() {
         loop.offer(() -> raft.takeOver(now()));
     }
@@ -324,7 +322,7 @@ public final class Group implements Raft.Output, AutoCloseable {
     public void changed(Raft.Status now) {
         if (status != null && status.leads() && !now.leads()) {
             requests.fail(
-                    new UnavailableException("this node leads no more; it is not known what became of the request"));
+                    new UnavailableException("this node lost the leadership; the outcome of the request is unknown"));
         }
         status = now;
         if (!now.leader().isEmpty()) {
@@ -336,7 +334,8 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     @Override
     public void rolledBack(String member, long acknowledged, long has) {
-        String message = "the disk of %s was rolled back from entry %d to %d; it gets the log again";
+        String message =
+                "the disk of %s was rolled back from entry %d to %d; the leader replicates the" + " log to it again";
         LOG.log(Level.WARNING, message.formatted(member, acknowledged, has));
     }
 

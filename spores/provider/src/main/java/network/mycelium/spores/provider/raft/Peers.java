@@ -96,12 +96,12 @@ public final class Peers implements AutoCloseable {
 
     private void read(Stream stream) throws IOException {
         if (!admitted.test(stream.peer())) {
-            throw new IOException(stream.peer() + " may not take part in a group");
+            throw new IOException(stream.peer() + " is not allowed to join a Raft group");
         }
         InputStream in = stream.input();
         String from = new String(Delimited.read(in, MAX_NAME), StandardCharsets.UTF_8);
         if (!peer(from).equals(stream.peer())) {
-            throw new IOException(stream.peer() + " says that it is " + from);
+            throw new IOException(stream.peer() + " claims to be " + from);
         }
         long number = streams.incrementAndGet();
         try {
@@ -112,7 +112,7 @@ public final class Peers implements AutoCloseable {
                 received.accept(from, MessageCodec.decode(message));
             }
         } catch (IllegalArgumentException e) {
-            throw new IOException(from + " sends what is no message: " + e.getMessage(), e);
+            throw new IOException(from + " sent an invalid message: " + e.getMessage(), e);
         } finally {
             clones.closed(from, number);
             lost.accept(from);
@@ -141,7 +141,7 @@ public final class Peers implements AutoCloseable {
                     try {
                         write(first);
                     } catch (IOException e) {
-                        LOG.log(Level.DEBUG, "nothing gets to {0}: {1}", to, e.getMessage());
+                        LOG.log(Level.DEBUG, "cannot send to {0}: {1}", to, e.getMessage());
                         Thread.sleep(RETRY_MILLIS);
                         // What was said meanwhile is old by now; Raft says what counts again.
                         waiting.clear();

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 
-/// Which group keeps the network's primary spore, as this node knows it. A service within this bundle; safe from any
-/// thread.
+/// Which group keeps the network's primary spore, as this node knows it. A service within this bundle; thread-safe.
 public interface PrimaryGroup {
     /// The member of the group on this node. It may stop or be replaced by another one at any time: ask again for each
     /// request.

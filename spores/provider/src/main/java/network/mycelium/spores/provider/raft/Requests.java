@@ -32,7 +32,8 @@ final class Requests {
         if (waiting != null && waiting.term() == entry.term()) {
             waiting.result().complete(result);
         } else if (waiting != null) {
-            waiting.result().completeExceptionally(new UnavailableException("another leader's command went before"));
+            waiting.result()
+                    .completeExceptionally(new UnavailableException("an entry of another leader replaced the request"));
         }
     }
 

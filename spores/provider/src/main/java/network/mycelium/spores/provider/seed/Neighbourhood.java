@@ -4,8 +4,7 @@ import java.util.List;
 import network.mycelium.identity.SeedSpores.Whereabouts;
 import network.mycelium.libp2p.PeerId;
 
-/// The members that this node hears, as seed spores need them. A service within this bundle; safe from any
-/// thread.
+/// The members that this node hears, as seed spores need them. A service within this bundle; thread-safe.
 interface Neighbourhood {
     PeerId self();
 

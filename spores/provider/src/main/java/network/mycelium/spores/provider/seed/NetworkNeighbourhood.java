@@ -63,7 +63,11 @@ public final class NetworkNeighbourhood implements Neighbourhood {
             try {
                 host.connect(member.peer(), member.addresses());
             } catch (IOException e) {
-                LOG.log(Level.DEBUG, "{0} is not where the seed spore says: {1}", member.peer(), e.getMessage());
+                LOG.log(
+                        Level.DEBUG,
+                        "{0} is unreachable at its address in the seed spore: {1}",
+                        member.peer(),
+                        e.getMessage());
             }
         });
     }

@@ -19,8 +19,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// Has the seed spore at the first place that all nodes share decide which part of the network goes on after a split:
-/// whoever replaces it by one of the next epoch. It elects no leader.
+/// Decides by the seed spore at the first shared location which partition continues: the one that replaces it with a
+/// seed spore of the next epoch. It elects no leader.
 ///
 /// The document names the heaviest members first, and both parts have the same one. So the part of the first of
 /// them asks at once, and others ever later.
@@ -85,7 +85,7 @@ public final class SeedArbiter implements EpochArbiter {
         return spore.content().holder().equals(Optional.of(neighbourhood.self()));
     }
 
-    /// Whoever has an epoch keeps it: no later one is taken for its sake.
+    /// A partition keeps an epoch that it has claimed, and claims no later one for the same purpose.
     private Optional<Content> next(Optional<SeedSpore> before, long epoch) {
         return before.map(SeedSpore::content)
                 .filter(content -> content.epoch() < epoch)
@@ -109,7 +109,7 @@ public final class SeedArbiter implements EpochArbiter {
         }
         Duration left = TURN.multipliedBy(turn).minusNanos(nanos.getAsLong() - askedSince);
         if (left.isPositive()) {
-            throw new IOException("the part of %s may ask first, for %d seconds more"
+            throw new IOException("the partition of %s has priority for another %d seconds"
                     .formatted(neighbourhood.name(order.getFirst()), left.toSeconds() + 1));
         }
     }

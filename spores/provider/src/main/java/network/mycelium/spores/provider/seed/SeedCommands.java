@@ -105,6 +105,6 @@ public final class SeedCommands implements CommandGroup {
                         .map(Whereabouts::peer)
                         .map(peer -> known == null ? peer.toString() : known.name(peer))
                         .toList(),
-                spore.trusted() ? "" : "its signer is not known here");
+                spore.trusted() ? "" : "its signer is unknown to this node");
     }
 }

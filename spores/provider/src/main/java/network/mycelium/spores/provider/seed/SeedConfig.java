@@ -9,7 +9,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String PID = "network.mycelium.spores.seed";
 
     @AttributeDefinition(
-            description = "What web servers ask for in the header Authorization before they take a seed spore, each as"
-                    + " HOST VALUE, such as: example.com Bearer 1234")
+            description = "Values of the Authorization header for uploading a seed spore to web servers,"
+                    + " each as HOST VALUE, such as: example.com Bearer 1234")
     String[] credentials() default {};
 }

@@ -88,9 +88,9 @@ public final class SeedKeeper implements HealthCheck {
                 .filter(place -> !place.problem().isEmpty())
                 .map(place -> new Problem(
                         place.problem(),
-                        "Put that right, or take the place back by `spore seed remove %s`.".formatted(place.place())))
+                        "Fix the location, or remove it with `spore seed remove %s`.".formatted(place.place())))
                 .toList();
-        return new Finding("kept at %d places".formatted(all.size()), problems);
+        return new Finding("stored at %d locations".formatted(all.size()), problems);
     }
 
     @Deactivate

@@ -38,13 +38,13 @@ public final class SeedSource implements SporeSource {
     public State state() {
         int places = seeds.places().size();
         if (places == 0) {
-            return new State("kept nowhere; `spore seed add` names a place", Optional.empty());
+            return new State("no location; add one with `spore seed add`", Optional.empty());
         }
         Optional<SeedSpore> newest = seeds.newest();
         return newest.isEmpty()
-                ? new State("%d places, none read yet".formatted(places), Optional.empty())
+                ? new State("%d locations, none read yet".formatted(places), Optional.empty())
                 : new State(
-                        "%d places, version %d of epoch %d, %d members"
+                        "%d locations, version %d of epoch %d, %d members"
                                 .formatted(
                                         places,
                                         newest.get().version(),

@@ -42,7 +42,7 @@ public final class WeightLine implements StatusLine {
         return Weight.of(bytes, since.toEpochMilli()).text();
     }
 
-    /// Beside whoever asks, for it waits for the disk.
+    /// Runs off the caller's thread, because it waits for the disk.
     private void measure() {
         long last = measured.get();
         if (System.nanoTime() - last >= PERIOD && measured.compareAndSet(last, System.nanoTime())) {

@@ -37,7 +37,7 @@ public final class BundleDirectory implements Directory {
             try {
                 one.close();
             } catch (Exception e) {
-                LOG.log(Level.WARNING, "what a bundle left open is not closed", e);
+                LOG.log(Level.WARNING, "cannot close a registration or watch of a stopped bundle", e);
             }
         }
     }

@@ -21,7 +21,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// The services of all members as this node knows them, and those of its own bundles. Safe from any thread.
+/// The services of all members as this node knows them, and those of its own bundles. Thread-safe.
 @Component(service = NodeServices.class, immediate = true)
 public final class NodeServices implements LatentSpore.Listener {
     static final int MAX_WATCHES = 1_000;
@@ -92,7 +92,8 @@ public final class NodeServices implements LatentSpore.Listener {
             if (own.size() > Directory.MAX_SERVICES || bytes > Directory.MAX_BYTES) {
                 own.remove(registered);
                 throw new IllegalStateException(
-                        "%s is not registered: this node would offer %d services in %d bytes, at most %d in %d are told; close one that is not needed, or shorten attributes"
+                        ("%s is not registered: this node would offer %d services in %d bytes, and the"
+                                        + " limit is %d in %d bytes; close one, or shorten attributes")
                                 .formatted(
                                         service.name(),
                                         own.size() + 1,

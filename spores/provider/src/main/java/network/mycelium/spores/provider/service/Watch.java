@@ -52,7 +52,7 @@ final class Watch implements AutoCloseable {
         try {
             listener.accept(instances);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a listener of services failed; it is told of the next change", e);
+            LOG.log(Level.WARNING, "a service listener failed; it is called again at the next change", e);
         }
     }
 

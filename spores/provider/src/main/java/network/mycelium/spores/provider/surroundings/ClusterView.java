@@ -5,7 +5,7 @@ import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.libp2p.PeerId;
 
-/// What the group knows of its network, and says to it. Safe from any thread; nothing here blocks but [#found].
+/// What the group knows of its network, and says to it. Thread-safe; nothing here blocks but [#found].
 public interface ClusterView {
     /// A node that is heard now.
     ///

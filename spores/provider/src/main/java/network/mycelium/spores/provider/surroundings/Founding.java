@@ -6,8 +6,8 @@ import network.mycelium.spores.core.wire.Fields;
 import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.Position;
 
-/// That a group begins, as the network's operators say: the body of the statement about [#KIND] and [#KEY]. A
-/// later epoch takes the place of all groups before, whoever still belongs to one.
+/// The operators' statement that a group starts: the body for [#KIND] and [#KEY]. A later epoch replaces all earlier
+/// groups, even if they still have members.
 ///
 /// @param epoch 1 for the first group of a network
 /// @param member with which it begins, and with what that one has; all others come by Raft

@@ -30,7 +30,7 @@ public record NetworkClusterView(
         Director director,
         String placeLabel)
         implements ClusterView {
-    /// A group outlives whoever began it.
+    /// A group outlives its founder.
     private static final Duration FOREVER = Duration.ofDays(100 * 365);
 
     private static final Set<String> BACKBONE = Set.of("backbone", "sclerotium");
@@ -72,7 +72,8 @@ public record NetworkClusterView(
     @Override
     public Optional<String> founder() {
         return first().filter(operator -> !operator.peer().equals(self))
-                .map(operator -> "%s does when it runs this component, or `spore force` on another operator's node"
+                .map(operator -> ("%s creates it when it runs this component, or run `spore force` on another"
+                                + " operator's node")
                         .formatted(operator.name()));
     }
 
@@ -89,7 +90,8 @@ public record NetworkClusterView(
                 }
             }
             if (statements.waits(Founding.KIND, Founding.KEY)) {
-                return "it waits for other operators: `network approve %s %s`".formatted(Founding.KIND, Founding.KEY);
+                return "it requires the approval of other operators: `network approve %s %s`"
+                        .formatted(Founding.KIND, Founding.KEY);
             }
         }
         statements.publish(Founding.KIND, Founding.KEY, founding.body(), FOREVER);
@@ -107,7 +109,7 @@ public record NetworkClusterView(
                         member(node.peer())
                                 .map(member -> member.labels().getOrDefault(placeLabel, ""))
                                 .orElse(""),
-                        // Whoever may not take part has no say in who leads, either.
+                        // A node that may not participate has no influence on the leader either.
                         MemberReport.parse(node.status().get(MemberReport.NAME))
                                 .filter(report -> belongs(node.peer()))))
                 .toList();

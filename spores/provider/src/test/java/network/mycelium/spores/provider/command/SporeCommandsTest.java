@@ -200,7 +200,7 @@ class SporeCommandsTest {
         Files.write(Path.of(file), damaged);
         assertThat(run("spore", "restore", file).err()).contains("is damaged");
         Files.writeString(Path.of(file), "something else");
-        assertThat(run("spore", "restore", file).err()).contains("is no backup");
+        assertThat(run("spore", "restore", file).err()).contains("is not a backup");
     }
 
     @Test

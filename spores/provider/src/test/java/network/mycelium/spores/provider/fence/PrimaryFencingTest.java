@@ -105,8 +105,8 @@ class PrimaryFencingTest {
 
     @Test
     void nothing_is_granted_in_the_first_term_of_an_epoch() {
-        assertThatThrownBy(() -> one.acquire("a")).hasMessageContaining("those before must have ended");
-        assertThatThrownBy(() -> other.acquire("b")).hasMessageContaining("those before must have ended");
+        assertThatThrownBy(() -> one.acquire("a")).hasMessageContaining("all earlier leases have expired");
+        assertThatThrownBy(() -> other.acquire("b")).hasMessageContaining("all earlier leases have expired");
     }
 
     @Test

@@ -113,7 +113,7 @@ class GroupKeeperTest {
         dead.kill();
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(left.keeper.why())
-                        .contains("2 of 2 members must answer", "silent: node" + dead.number, "spore force"));
+                        .contains("2 of 2 members must respond", "unreachable: node" + dead.number, "spore force"));
         assertThat(left.keeper.isLost(java.time.Duration.ofSeconds(1))).isTrue();
         assertThat(left.keeper.isLost(Duration.ofMillis(1))).isTrue();
         left.keeper.force(left.keeper.plan(), epoch -> epoch == 2);
@@ -141,7 +141,7 @@ class GroupKeeperTest {
         heir.kill();
         nodes.founding = Optional.of(new Founding(2, heir.id + "#" + mark, Founding.NOTHING));
         for (int i = 0; i < 2; i++) {
-            await().atMost(SOON).until(() -> other.keeper.why().contains("2 of 2 members must answer"));
+            await().atMost(SOON).until(() -> other.keeper.why().contains("2 of 2 members must respond"));
             assertThat(stores(other)).singleElement().asString().startsWith("primary-1-");
             assertThat(other.keeper.epoch()).isEqualTo(1);
             other.kill();
@@ -167,7 +167,7 @@ class GroupKeeperTest {
         three.get(0).kill();
         three.get(1).kill();
         Node left = three.get(2);
-        await().atMost(SOON).until(() -> left.keeper.why().contains("2 of 3 members must answer"));
+        await().atMost(SOON).until(() -> left.keeper.why().contains("2 of 3 members must respond"));
         assertThat(left.keeper.isLost(Duration.ofMillis(1))).isFalse();
     }
 

@@ -25,8 +25,8 @@ class RestartsTest {
         assertThat(Restarts.objection("a", GROUP, all, Optional.of(Duration.ofSeconds(1))))
                 .isPresent();
         assertThat(Restarts.objection("a", GROUP, all, Optional.empty()).orElseThrow())
-                .contains("one after the other");
+                .contains("one at a time");
         assertThat(Restarts.objection("a", GROUP, List.of("a", "b"), LONG).orElseThrow())
-                .contains("is not there");
+                .contains("is unavailable");
     }
 }

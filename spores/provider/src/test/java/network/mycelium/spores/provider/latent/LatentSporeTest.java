@@ -119,12 +119,12 @@ class LatentSporeTest {
                             assertThat(found.evidence().said()).containsExactly(forged);
                         }));
         assertThat(trust.told.poll(30, TimeUnit.SECONDS))
-                .startsWith(liar.host.id() + " ACCURACY WRONG latent record: it passed on what");
+                .startsWith(liar.host.id() + " ACCURACY WRONG latent record: it relayed a record of");
         Finding finding = new TamperCheck(witness.spore.records()).look();
         assertThat(finding.problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.problem())
-                        .contains(liar.host.id().toString(), "what cannot be, 1 times in an hour"));
+                        .contains(liar.host.id().toString(), "sent 1 invalid records in the last hour"));
         assertThat(new TamperCheck(victim.spore.records()).look().problems()).isEmpty();
         await().atMost(SOON)
                 .untilAsserted(

@@ -127,7 +127,7 @@ class SeedKeeperTest {
         var nanos = new AtomicLong();
         SeedArbiter heavy = arbiter(nanos, 2, 1);
         SeedArbiter light = arbiter(nanos, 3, 4);
-        assertThatThrownBy(() -> light.take(1)).isInstanceOf(IOException.class).hasMessageContaining("may ask first");
+        assertThatThrownBy(() -> light.take(1)).isInstanceOf(IOException.class).hasMessageContaining("has priority");
         assertThat(heavy.take(1)).isTrue();
         assertThat(heavy.take(1)).isTrue();
         nanos.addAndGet(Duration.ofMinutes(1).toNanos());
@@ -144,7 +144,7 @@ class SeedKeeperTest {
         pass(keeper(new Village(1, 2, 3, 4)), 1);
         var nanos = new AtomicLong();
         SeedArbiter light = arbiter(nanos, 3, 4);
-        assertThatThrownBy(() -> light.take(1)).hasMessageContaining("for 11 seconds more");
+        assertThatThrownBy(() -> light.take(1)).hasMessageContaining("for another 11 seconds");
         nanos.addAndGet(SeedArbiter.TURN.multipliedBy(2).toNanos());
         assertThat(light.take(1)).isTrue();
     }
@@ -155,7 +155,7 @@ class SeedKeeperTest {
         pass(keeper(new Village(1, 2, 3, 4)), 1);
         seeds.outdated.add(PLACE);
         SeedArbiter light = arbiter(new AtomicLong(), 3, 4);
-        assertThatThrownBy(() -> light.take(1)).hasMessageContaining("may ask first");
+        assertThatThrownBy(() -> light.take(1)).hasMessageContaining("has priority");
         assertThat(arbiter(new AtomicLong(), 1, 2).take(1)).isTrue();
     }
 

@@ -152,7 +152,7 @@ class DirectoryTest {
                 .hasMessageContaining("no answer from")
                 .satisfies(e -> assertThat(e.getSuppressed()).hasSize(1));
         assertThatThrownBy(() -> directories.get(2).call("maps", Instance::node))
-                .hasMessageContaining("Nobody offers the service maps");
+                .hasMessageContaining("No member offers the service maps");
     }
 
     @Test

@@ -13,20 +13,20 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
 
-/// The proofs that validators lied, one for each validator and epoch, in a log. Safe from any thread.
-public final class Lies {
+/// The proofs that validators lied, one for each validator and epoch, in a log. Thread-safe.
+public final class EquivocationLog {
     private static final int MAX = 1_000;
-    private static final Logger LOG = System.getLogger(Lies.class.getName());
+    private static final Logger LOG = System.getLogger(EquivocationLog.class.getName());
 
-    /// @param liar whose votes they are
-    public record Proven(Key liar, Equivocation lie) {}
+    /// @param validator the signer of both votes
+    public record Proven(Key validator, Equivocation lie) {}
 
     private record Place(Hash epoch, int signer) {}
 
     private final Log log;
     private final Map<Place, Proven> known = new HashMap<>();
 
-    public Lies(Log log) {
+    public EquivocationLog(Log log) {
         this.log = log;
         try {
             long next = log.first();
@@ -35,8 +35,8 @@ public final class Lies {
                     next++;
                     Equivocation lie =
                             Equivocation.parse(java.util.Arrays.copyOfRange(record, Hash.SIZE, record.length));
-                    Key liar = new Key(Hash.of(java.util.Arrays.copyOf(record, Hash.SIZE)));
-                    known.put(place(lie), new Proven(liar, lie));
+                    Key validator = new Key(Hash.of(java.util.Arrays.copyOf(record, Hash.SIZE)));
+                    known.put(place(lie), new Proven(validator, lie));
                 }
             }
         } catch (StorageException | IllegalArgumentException e) {
@@ -52,13 +52,13 @@ public final class Lies {
     /// @return whether it is the first one against that validator in that epoch
     public synchronized boolean add(Validators validators, Evidence evidence) {
         var lie = new Equivocation(validators.epoch(), evidence);
-        Key liar = validators.keys().get(evidence.first().signer());
-        if (known.size() >= MAX || known.putIfAbsent(place(lie), new Proven(liar, lie)) != null) {
+        Key validator = validators.keys().get(evidence.first().signer());
+        if (known.size() >= MAX || known.putIfAbsent(place(lie), new Proven(validator, lie)) != null) {
             return false;
         }
-        LOG.log(Level.WARNING, "validator {0} lied: {1}", liar, lie.text());
+        LOG.log(Level.WARNING, "validator {0} equivocated: {1}", validator, lie.text());
         byte[] bytes = lie.toBytes();
-        byte[] record = java.util.Arrays.copyOf(liar.point().bytes(), Hash.SIZE + bytes.length);
+        byte[] record = java.util.Arrays.copyOf(validator.point().bytes(), Hash.SIZE + bytes.length);
         System.arraycopy(bytes, 0, record, Hash.SIZE, bytes.length);
         log.append(record);
         return true;
