@@ -39,6 +39,7 @@ import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleListener;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
@@ -133,21 +134,24 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     }
 
     @Activate
-    void activate() {
+    void activate(Map<String, Object> properties) {
         context.addBundleListener(stopped);
         bundled.activate(context);
         // SCR would register before the constructor restores the components. One that uses the manager would then wait
         // for that constructor, which waits for it.
         registration = context.registerService(
-                new String[] {ComponentManager.class.getName(), DirectedComponents.class.getName()}, this, null);
+                new String[] {ComponentManager.class.getName(), DirectedComponents.class.getName()},
+                this,
+                FrameworkUtil.asDictionary(properties));
         failuresRegistration = context.registerService(StartFailures.class, startFailures, null);
         supervisor.start();
     }
 
     /// Applies new settings without a restart, so leases stay.
     @Modified
-    void modified(ManagerConfig changed) {
+    void modified(ManagerConfig changed, Map<String, Object> properties) {
         config = changed;
+        registration.setProperties(FrameworkUtil.asDictionary(properties));
         supervisor.wake();
     }
 
