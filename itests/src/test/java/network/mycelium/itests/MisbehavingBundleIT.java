@@ -150,7 +150,7 @@ class MisbehavingBundleIT {
 
         assertThat(node.send("bad", "throws").err()).contains("broken on purpose");
         assertThat(node.send("bad", "floods"))
-                .matches(answer -> answer.exit() == 1 && answer.err().contains("bad:floods takes more memory"));
+                .matches(answer -> answer.exit() == 1 && answer.err().contains("bad:floods ran out of memory"));
         assertThat(node.send("component", "list").exit()).isZero();
 
         node.send("felix:uninstall", bundle("test.bad")).ok();
