@@ -22,6 +22,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Invitation;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.core.document.Charter;
+import network.mycelium.identity.core.seed.SeedText;
 import network.mycelium.identity.provider.membership.NewNetwork;
 import network.mycelium.identity.provider.seed.SeedLocation;
 import network.mycelium.identity.provider.view.MemberNames;
@@ -251,7 +252,12 @@ public final class SetupCommands implements CommandGroup {
     /// The ticket first, for a seed spore may have one too.
     private static String ticket(Arguments arguments) throws IOException {
         String file = arguments.option("--ticket-file", arguments.word(0, "").equals("-") ? "-" : "");
-        String ticket = file.isEmpty() ? arguments.word(0, "") : arguments.firstLineOf(file);
+        String ticket = switch (file) {
+            case "" -> arguments.word(0, "");
+            // One line, so that a person can paste it at a terminal.
+            case "-" -> arguments.firstLineOf(file);
+            default -> arguments.textOf(file, SeedText.MAX_SIZE).strip();
+        };
         String seed = arguments.option("--seed-spore", "");
         return seed.isEmpty() ? ticket : ticket + "\n" + seed(SeedSpores.place(seed));
     }

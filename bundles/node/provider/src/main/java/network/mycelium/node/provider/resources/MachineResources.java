@@ -44,11 +44,14 @@ public final class MachineResources {
         return new Totals(
                 config.memory_bytes() >= 0 ? config.memory_bytes() : found("memory", machine::memory, 0L),
                 config.disk_bytes() >= 0 ? config.disk_bytes() : found("disk", machine::disk, 0L),
-                1000L
-                        * (config.processors() >= 0
-                                ? config.processors()
-                                : Runtime.getRuntime().availableProcessors()),
+                1000L * cpus(config, Runtime.getRuntime().availableProcessors()),
                 auto ? found("gpus", machine::gpus, List.of()) : List.of(config.gpus()));
+    }
+
+    /// `cpus` overrides its older name, `processors`.
+    static int cpus(ResourcesConfig config, int available) {
+        int configured = config.cpus() >= 0 ? config.cpus() : config.processors();
+        return configured >= 0 ? configured : available;
     }
 
     private static <T> T found(String what, Detected<T> detected, T otherwise) {

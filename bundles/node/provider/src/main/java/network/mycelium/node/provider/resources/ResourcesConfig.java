@@ -16,7 +16,10 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
             min = "-1")
     long disk_bytes() default -1;
 
-    @AttributeDefinition(description = "Processors; -1 takes all", min = "-1")
+    @AttributeDefinition(description = "Number of CPUs; -1 uses `processors`", min = "-1")
+    int cpus() default -1;
+
+    @AttributeDefinition(description = "Older name of cpus; -1 takes all CPUs", min = "-1")
     int processors() default -1;
 
     @AttributeDefinition(description = "Devices of GPUs, such as /dev/dri/renderD128; auto takes those that there are")

@@ -220,7 +220,7 @@ public final class Commands {
         Map<String, KnownCommand> all = all();
         return find(all, words).or(() -> findLoadable(words)).orElseThrow(() -> {
             String scope = name(words)[0];
-            String suggestion = didYouMean(words);
+            String suggestion = suggest(words);
             return new UsageException("There is no command %s.%s See `%s`%s."
                     .formatted(
                             String.join(" ", words.subList(0, Math.min(2, words.size()))),
@@ -228,6 +228,14 @@ public final class Commands {
                             isScope(all, scope) ? "help " + scope : "help",
                             suggestion.isEmpty() ? ", or `node health` if commands are missing" : ""));
         });
+    }
+
+    /// Suggests a command of the `mycelium` script if one is closer to the first word than every scope.
+    private String suggest(List<String> words) {
+        List<String> scopes =
+                known("").values().stream().map(KnownCommand::scope).distinct().toList();
+        List<String> meant = ScriptCommands.closest(name(words)[0], scopes);
+        return meant.isEmpty() ? didYouMean(words) : question(meant);
     }
 
     /// Suggests commands for a mistyped name or scope, or for a name without its scope. May be empty.
@@ -256,6 +264,10 @@ public final class Commands {
         if (meant.isEmpty() && !scopes.contains(typed[0])) {
             meant = scopes;
         }
+        return question(meant);
+    }
+
+    private static String question(List<String> meant) {
         return meant.isEmpty() ? "" : TerminalText.line(" Did you mean `%s`?".formatted(String.join("` or `", meant)));
     }
 

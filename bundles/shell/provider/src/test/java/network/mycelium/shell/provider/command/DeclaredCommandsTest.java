@@ -123,6 +123,8 @@ class DeclaredCommandsTest {
             container scael web    | There is no command container scael. Did you mean `container scale`?
             contaner scale web     | There is no command contaner scale. Did you mean `container scale`?
             scale web              | There is no command scale web. Did you mean `container scale`?
+            stauts                 | There is no command stauts. Did you mean `mycelium status`?
+            deplyo web             | There is no command deplyo web. Did you mean `mycelium deploy`?
             help contianer         | There is no scope or command contianer. Did you mean `container`?
             """)
     void errors_say_what_is_wrong_and_what_was_probably_meant(String line, String message) {
