@@ -28,7 +28,7 @@ public final class TarReader {
     private int padding;
     private boolean begun;
 
-    /// @param in read through a buffer; whoever gave it closes it
+    /// @param in read through a buffer; the caller closes it
     public TarReader(InputStream in) {
         this.in = in;
     }
@@ -130,7 +130,7 @@ public final class TarReader {
             }
         });
         return new TarEntry(
-                // Archives older than POSIX have folders as files whose names end so.
+                // Archives older than POSIX have directories as files whose names end so.
                 what == Type.FILE && name.endsWith("/") ? Type.FOLDER : what,
                 name,
                 link,

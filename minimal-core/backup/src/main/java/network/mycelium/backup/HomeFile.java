@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /// Which names a file of a node home may have in a backup. So nothing that is restored lands elsewhere.
 final class HomeFile {
-    /// The folders of a home that can be in a backup. What is in the others is of one run of the node.
+    /// The directories of a home that can be in a backup. What is in the others is of one run of the node.
     private static final List<String> FOLDERS = List.of("config", "state", "data", "cache", "cores");
 
     private static final int LONGEST = 1024;

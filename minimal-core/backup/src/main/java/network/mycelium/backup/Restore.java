@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 
-/// Makes a node home of a backup. While it does there is a file [#MARKER] in the home: no node starts there, and the
-/// next restore removes what a crash left and begins anew. So a home is restored as a whole, or not at all.
+/// Restores a node home from a backup. Meanwhile the home contains the file [#MARKER]: no node starts there, and the
+/// next restore removes what a crash left and starts over. So a home is restored completely or not at all.
 public final class Restore {
     /// In a home that is not whole yet.
     static final String MARKER = "restoring";

@@ -14,14 +14,14 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.provider.publish.ReleaseKey;
 import network.mycelium.repository.provider.publish.RepositoryPublisher;
 
-/// Makes the folder that a node starts from out of the staged jars: `lib/`, `core/NN-name/`, the signed
+/// Makes the directory that a node starts from out of the staged jars: `lib/`, `core/NN-name/`, the signed
 /// `repository/` and the signed core manifest; and beside it the same core as a component, by which nodes update
 /// themselves. The key is `$MYCELIUM_RELEASE_KEY`, else one made once in
 /// `~/.mycelium/keys`.
 public final class Assembler {
     private Assembler() {}
 
-    /// @param args staged jars, target folder, the `mycelium` script, `jvm.options`, the version, the script
+    /// @param args staged jars, target directory, the `mycelium` script, `jvm.options`, the version, the script
     ///     that names the build
     public static void main(String[] args) throws IOException, GeneralSecurityException, RepositoryException {
         Path stage = Path.of(args[0]);

@@ -17,13 +17,13 @@ import java.util.UUID;
 
 /// Files that are, at every moment and after every crash or power cut, the old content or the new one.
 ///
-/// A file is written beside its place, synced, renamed over the old one, and the folder is synced: when a method here
-/// has returned, what it did survives a power cut. When it throws, the file is the old one or the new one, whole.
+/// A file is written beside its place, synced, renamed over the old one, and the directory is synced: when a method
+/// here has returned, what it did survives a power cut. When it throws, the file is the old one or the new one, whole.
 /// The calling thread blocks for the disk; an interrupt ends a write with
 /// [java.nio.channels.ClosedByInterruptException].
 ///
-/// Threads and processes may write the same file at the same time: one of them is the last. Whoever reads and then
-/// writes needs a lock of their own.
+/// Threads and processes may write the same file at the same time; the last write wins. A caller that reads and then
+/// writes needs its own lock.
 public final class AtomicFiles {
     private static final String PREFIX = ".atomic-";
     private static final String SUFFIX = ".tmp";
@@ -69,7 +69,7 @@ public final class AtomicFiles {
         replace(file, content, owner);
     }
 
-    /// Renames a file or a folder whose content is synced already; a file there before is replaced.
+    /// Renames a file or a directory whose content is synced already; a file there before is replaced.
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         sync(folderOf(to));
@@ -78,7 +78,7 @@ public final class AtomicFiles {
         }
     }
 
-    /// Removes a file or an empty folder, for good.
+    /// Removes a file or an empty directory, for good.
     ///
     /// @return whether there was one
     public static boolean delete(Path file) throws IOException {
@@ -89,7 +89,7 @@ public final class AtomicFiles {
         return deleted;
     }
 
-    /// Makes a folder and those above it where they are missing.
+    /// Makes a directory and those above it where they are missing.
     public static void createFolders(Path folder) throws IOException {
         Path whole = folder.toAbsolutePath();
         if (!Files.isDirectory(whole)) {
@@ -101,7 +101,7 @@ public final class AtomicFiles {
         }
     }
 
-    /// A name in a folder for a file that is written by other means and then [moved][#move] to its place; until
+    /// A name in a directory for a file that is written by other means and then [moved][#move] to its place; until
     /// then [#clean] takes it for what a crash left.
     public static Path temporary(Path folder) {
         return folder.resolve(PREFIX + UUID.randomUUID() + SUFFIX);
@@ -113,8 +113,8 @@ public final class AtomicFiles {
         return name.startsWith(PREFIX) && name.endsWith(SUFFIX);
     }
 
-    /// Writes to the disk which files a folder has: needed after making a file by other means, as one that is
-    /// appended to. Where a folder cannot be synced (Windows) this does nothing.
+    /// Writes to the disk which files a directory has: needed after making a file by other means, as one that is
+    /// appended to. Where a directory cannot be synced (Windows) this does nothing.
     public static void sync(Path folder) throws IOException {
         if (isPosix(folder)) {
             try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
@@ -123,7 +123,7 @@ public final class AtomicFiles {
         }
     }
 
-    /// Removes what writes that a crash cut short have left in a folder. To be called before anybody writes there.
+    /// Removes what writes that a crash cut short have left in a directory. To be called before anybody writes there.
     ///
     /// @return how many files those were
     public static int clean(Path folder) throws IOException {

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Files by which a folder says that it is in no backup, or only in a full one. Other programs that make backups know
-/// them, too.
+/// Files by which a directory says that it is in no backup, or only in a full one. Other programs that make backups
+/// know them, too.
 public final class BackupMarks {
     private static final String NEVER = ".nobackup";
     private static final String CACHE = "CACHEDIR.TAG";
@@ -16,12 +16,12 @@ public final class BackupMarks {
 
     private BackupMarks() {}
 
-    /// Marks a folder whose content would be wrong when it came back: old votes, or what runs on this machine alone.
+    /// Marks a directory whose content would be wrong when it came back: old votes, or what runs on this machine alone.
     public static void never(Path folder) throws IOException {
         mark(folder.resolve(NEVER), new byte[0]);
     }
 
-    /// Marks a folder whose content others have, or can be made anew.
+    /// Marks a directory whose content other nodes have or that can be rebuilt.
     public static void cache(Path folder) throws IOException {
         mark(folder.resolve(CACHE), SIGNATURE);
     }
@@ -33,7 +33,7 @@ public final class BackupMarks {
         }
     }
 
-    /// Whether a folder belongs into a backup.
+    /// Whether a directory belongs into a backup.
     ///
     /// @param full whether caches do
     public static boolean allow(Path folder, boolean full) {

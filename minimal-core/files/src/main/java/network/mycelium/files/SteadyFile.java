@@ -8,10 +8,10 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A file that is read and written at any place. Safe from any thread; an interrupt ends no call.
+/// A file that is read and written at any place. Thread-safe; an interrupt ends no call.
 ///
-/// Java closes a [FileChannel] for all when one thread that uses it is interrupted; then it is opened anew here. Every
-/// call says at which place of the file, so it can be repeated.
+/// Java closes a [FileChannel] for all threads when one thread that uses it is interrupted; this class then reopens it.
+/// Every call names its position in the file, so it can be repeated.
 public final class SteadyFile implements AutoCloseable {
     private final Path path;
     private final OpenOption[] options;

@@ -59,8 +59,8 @@ public final class NodeLauncher {
         }
     }
 
-    /// Until the node is told to stop, or to go on with another core; one that does not come up gives way to the one
-    /// before it.
+    /// Runs until the node is asked to stop or to switch to another core. If a core fails to start, the previous one
+    /// runs.
     private static int runCore(Options options, NodeHome home, CoreChoice choice) throws LaunchException, IOException {
         NodeLog.open(home, options.interactive());
         home.tellFindings();

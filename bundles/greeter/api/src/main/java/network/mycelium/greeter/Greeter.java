@@ -2,7 +2,7 @@ package network.mycelium.greeter;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Greets. Safe from any thread.
+/// Greets. Thread-safe.
 @ProviderType
 public interface Greeter {
     /// @param name whom to greet

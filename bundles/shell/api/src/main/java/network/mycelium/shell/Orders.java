@@ -11,7 +11,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// Commands that the network gives to its nodes: signed as directives are, done by each member that is selected, once,
 /// before a deadline. Who is away is told when it is back, if the deadline has not passed by then. A service while the
-/// node belongs to a network; safe from any thread.
+/// node belongs to a network; thread-safe.
 @ProviderType
 public interface Orders {
     /// @param id names it, on every node

@@ -127,7 +127,7 @@ public interface Shell {
         return begin(words, InputStream.nullInputStream(), out, error, user).await();
     }
 
-    /// A command that was begun. Safe from any thread.
+    /// A command that was begun. Thread-safe.
     interface Call {
         /// Waits for its end. If the waiting thread is interrupted the command is cancelled, and the thread stays
         /// interrupted.

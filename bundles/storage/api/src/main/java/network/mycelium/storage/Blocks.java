@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// What [#sync()] or a pin has returned for survives a power cut; a block put later may be lost, whole. A block
 /// that is damaged is never given: it is set aside, see [#quarantined()], until it is put again.
 ///
-/// Threading: safe from any thread. Each call blocks for the disk; an interrupt ends none of them and stays set.
+/// Thread-safe. Each call blocks for the disk; an interrupt ends none of them and stays set.
 @ProviderType
 public interface Blocks {
     /// The largest block, in bytes.
@@ -82,7 +82,7 @@ public interface Blocks {
     /// Shows the multihash of each block, until told to stop. What is put or dropped meanwhile may be shown or
     /// not.
     ///
-    /// @param visitor gives whether to go on
+    /// @param visitor returns whether to continue
     void forEach(Predicate<byte[]> visitor);
 
     /// Keeps a block from being removed, also one that is not here yet. The pin, and all that was put before, is

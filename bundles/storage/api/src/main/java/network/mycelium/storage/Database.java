@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// The node's database. SQL is written once, in what H2 and PostgreSQL share; parameters are named, `:name`.
 ///
-/// Threading: safe from any thread; each call takes a connection of its own and blocks while the database works.
+/// Thread-safe; each call takes a connection of its own and blocks while the database works.
 @ProviderType
 public interface Database {
     /// Brings the tables of one owner up to date, in one transaction. Each migration runs once; one that was

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// After a crash or a power cut all that was acknowledged is there; what was being written may be there as far as
 /// it went, without a gap. Records that are damaged are never passed over: see [#damage()] and [#read].
 ///
-/// Threading: safe from any thread. Threads that append at the same time share one sync. Each call blocks for the
+/// Thread-safe. Threads that append at the same time share one sync. Each call blocks for the
 /// disk; an interrupt ends none of them and stays set.
 @ProviderType
 public interface Log {
@@ -56,17 +56,17 @@ public interface Log {
     /// @throws StorageException as for one record; none was added
     long append(List<byte[]> records);
 
-    /// The records from an index on, without a gap, until they have so many bytes together: at least one if there
-    /// is one, none at [#next()]. What is read is on the disk. Records before a damaged one are given, that one
-    /// and those behind it are not: whoever wants these asks for them by their index.
+    /// Reads consecutive records from an index, until their total size reaches a limit: at least one if there is one,
+    /// none at [#next()]. Returned records are on the disk. The result ends before a damaged record; the caller can
+    /// request later records by their index.
     ///
     /// @throws DamagedException if the record at this index is damaged
     /// @throws IndexOutOfBoundsException before [#first()] or beyond [#next()]
     List<byte[]> read(long from, int bytes);
 
-    /// Drops the records before an index, which becomes [#first()]. Beyond the end it empties the log and goes on
-    /// from there, as after a snapshot from elsewhere. It is on the disk when this returns; the space is free as
-    /// far as whole files can go.
+    /// Drops the records before an index, which becomes [#first()]. An index beyond the end empties the log, which then
+    /// continues from that index, as after installing a snapshot. The change is on the disk when this returns.
+    /// Space is freed in whole files.
     ///
     /// @throws StorageException if the disk failed: records before the index may be gone, those from it on are
     ///     there

@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// All stores of a node, for its operator and for who removes components with their data.
 ///
-/// Threading: safe from any thread; the calls block for the disk.
+/// Thread-safe; the calls block for the disk.
 @ProviderType
 public interface StoreAdmin {
     /// What there is, also of bundles that do not run, in the order of bundle and name.

@@ -3,7 +3,7 @@ package network.mycelium.storage;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Opens the logs and blocks of the bundle that has this service: each bundle gets a service object of its own,
-/// and its stores lie in a folder of its own, by its symbolic name. So two bundles may use the same name.
+/// and its stores lie in a directory of its own, by its symbolic name. So two bundles may use the same name.
 ///
 /// A store stays open until it is [closed][#close] or its bundle gives the service back, as every bundle does when
 /// it stops. Opened again while open, it is the same object. The object of a closed store refuses every call.
@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// opens its stores when it is used first; one that cannot makes its root bundle a singleton, which is replaced,
 /// not doubled.
 ///
-/// Threading: safe from any thread. To open blocks whose index is lost takes a while: a minute or more for a
+/// Thread-safe. To open blocks whose index is lost takes a while: a minute or more for a
 /// million.
 @ProviderType
 public interface Stores {

@@ -3,7 +3,7 @@ package network.mycelium.support.http;
 import java.io.IOException;
 import java.util.Map;
 
-/// A request that is answered with an error. The message is for whoever asked.
+/// A request that is answered with an error. The message is sent to the client.
 public final class HttpException extends IOException {
     private static final long serialVersionUID = 1;
 

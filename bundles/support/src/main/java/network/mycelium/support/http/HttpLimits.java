@@ -2,7 +2,7 @@ package network.mycelium.support.http;
 
 import java.time.Duration;
 
-/// What a server gives its clients. Beyond them a client is refused or cut off, and all others go on.
+/// The limits for a server's clients. A client that exceeds them is refused or disconnected; others are not affected.
 ///
 /// @param requests served at once; one more is answered with 429
 /// @param head how long a client may take to say what it wants

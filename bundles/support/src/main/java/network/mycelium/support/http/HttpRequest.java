@@ -141,9 +141,9 @@ public final class HttpRequest {
         }
     }
 
-    /// Reads what the client still sends, so that it gets to read the answer: a connection that is closed with
-    /// something unread takes with it what is on its way. Call it when an error was told. A client that goes on for
-    /// long is cut off.
+    /// Reads the rest of the request, so that the client receives the response: closing a connection with unread data
+    /// discards data in transit. Call it after sending an error. A client that keeps sending for long is
+    /// disconnected.
     public void drain() throws IOException {
         if (out.isPresent()) {
             out.get().flush();

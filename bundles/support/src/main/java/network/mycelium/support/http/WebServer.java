@@ -13,8 +13,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.support.loop.ControlLoop;
 
-/// A server on one address, with a virtual thread for each request. Whoever is slow holds its own thread alone, and
-/// not for long. Safe from any thread.
+/// A server on one address, with a virtual thread for each request. A slow client blocks only its own thread, and only
+/// until a timeout. Thread-safe.
 public final class WebServer implements AutoCloseable {
     /// Serves one request.
     public interface Handler {
@@ -160,7 +160,7 @@ public final class WebServer implements AutoCloseable {
     private static boolean join(Thread thread) {
         try {
             if (!thread.join(Duration.ofSeconds(10))) {
-                LOG.log(Level.WARNING, "A request still goes on after its server was closed: {0}", thread);
+                LOG.log(Level.WARNING, "A request is still running after its server was closed: {0}", thread);
             }
             return true;
         } catch (InterruptedException e) {

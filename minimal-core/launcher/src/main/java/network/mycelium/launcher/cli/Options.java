@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The launcher's command line.
 ///
-/// @param dist the distribution's folder
+/// @param dist the distribution's directory
 /// @param home the node home
 /// @param acceptCore trust the key that signed this core from now on
 /// @param interactive open the shell on this terminal

@@ -126,7 +126,7 @@ public final class ControlClient {
     }
 
     private static Answer exchange(Path home, List<String> words) throws LaunchException, IOException {
-        // Whoever presses Tab does not wait for a node.
+        // Tab completion does not wait for a node.
         Duration patience = words.getFirst().equals(COMPLETION) ? Duration.ZERO : NodeFinder.PATIENCE;
         // Closed last of all: whatever happens, the terminal is as it was.
         try (var keys = new Keys();

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
 
-/// A node that is told to stop answers before it ends, and writes to its home until it has. So whoever gives the
-/// command waits for that: then the home can be moved or deleted, and another node can start there.
+/// A stopping node responds before it exits, and writes to its home until then. So the client waits for the exit. After
+/// that the home can be moved or deleted, and another node can start there.
 final class StoppedNode {
     private static final Pattern STOP = Pattern.compile("node[ :]stop( --json)?");
     private static final Duration LOOK = Duration.ofMillis(20);

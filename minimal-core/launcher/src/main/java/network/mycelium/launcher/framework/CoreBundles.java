@@ -17,7 +17,7 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 
-/// The bundles of a core: the folder `core/NN-name/` holds those of start level NN.
+/// The bundles of a core: the directory `core/NN-name/` holds those of start level NN.
 record CoreBundles(NavigableMap<Integer, List<Path>> levels) {
     static final String BY_REFERENCE = "reference:";
 
@@ -33,7 +33,7 @@ record CoreBundles(NavigableMap<Integer, List<Path>> levels) {
             }
         } catch (NumberFormatException e) {
             throw new LaunchException(
-                    ExitCode.BOOT_FAILED, "A folder in " + core + " is not named NN-name: " + e.getMessage(), e);
+                    ExitCode.BOOT_FAILED, "A directory in " + core + " is not named NN-name: " + e.getMessage(), e);
         }
         if (levels.isEmpty()) {
             throw new LaunchException(ExitCode.BOOT_FAILED, "No bundles in " + core + ".");

@@ -30,8 +30,8 @@ import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.framework.launch.Framework;
 
-/// The OSGi framework with the bundles of the core in it, see [CoreBundles]. It is up when its services are there, see
-/// [CoreServices]: for a core on trial all of them, for one that has been up before those by which it can be mended.
+/// The OSGi framework with the bundles of the core, see [CoreBundles]. It is up when its [CoreServices] are registered:
+/// all of them for a core on trial, and those needed for repairs for a core that has been up before.
 ///
 /// The framework's own storage is new at each boot ([ScratchStorage]) and the core is installed by reference from the
 /// verified distribution; what else runs is known by the component manager's journal alone. So no half-written
@@ -104,7 +104,7 @@ public final class CoreFramework {
         return shuttingDown;
     }
 
-    /// Boots, then blocks until the node is told to stop, or to go on with another core.
+    /// Boots, then blocks until the node is asked to stop or to switch to another core.
     public int run() throws LaunchException, IOException {
         CoreBundles core = CoreBundles.in(this.core.resolve("core"));
         // What a node that died left there would look like this one's.
@@ -159,7 +159,7 @@ public final class CoreFramework {
         }
     }
 
-    /// A node that can be spoken to is up: whatever else is missing, its operator can mend.
+    /// A node that accepts commands is up, because its operator can fix whatever else is missing.
     ///
     /// @return what else is missing
     private List<String> awaitUp(BundleContext context) throws LaunchException, InterruptedException {
@@ -322,7 +322,7 @@ public final class CoreFramework {
         }
     }
 
-    /// A bundle that hangs in its stop would otherwise keep the process for ever, whoever stops the framework.
+    /// Without a timeout, a bundle that hangs while it stops would keep the process alive forever.
     private void boundStop(Framework framework) {
         framework.getBundleContext().addBundleListener((SynchronousBundleListener) event -> {
             if (event.getType() == BundleEvent.STOPPING && event.getBundle().getBundleId() == 0) {
@@ -337,7 +337,7 @@ public final class CoreFramework {
                                     + " If that happens again, update or unload their components, or update the core.",
                             STOP_TIMEOUT.toSeconds(),
                             CoreBundles.stopping(framework.getBundleContext()),
-                            goesOn ? "the node goes on without it" : "the process ends");
+                            goesOn ? "the node continues without it" : "the process ends");
                     if (goesOn) {
                         ended.complete(null);
                     } else {

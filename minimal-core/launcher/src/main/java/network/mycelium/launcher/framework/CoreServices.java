@@ -14,7 +14,7 @@ import org.osgi.framework.ServiceReference;
 /// The services by which a core shows that it is up. That its bundles are active says nothing: what they offer may
 /// wait for something for ever. The names are those of the apis, which stay.
 ///
-/// @param rescue without these nobody can mend the node
+/// @param rescue the services that an operator needs to repair the node
 /// @param management what a node manages itself by
 /// @param network what it is reached by over the network
 /// @param membership what only a node offers that belongs to a network

@@ -66,7 +66,7 @@ public final class FelixLeaks {
         }
     }
 
-    /// The lock of a class that is loaded guards nothing any more, whoever has it.
+    /// The lock of a loaded class guards nothing any more, even if a thread holds it.
     private void releaseClassLocks(BundleWiring wiring) {
         try {
             Object loader = wiring == null ? null : wiringsLoader.get(wiring);

@@ -12,16 +12,17 @@ import java.util.stream.Stream;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.log.NodeLog;
 
-/// The folder of the framework's own storage, another one at each start: what an earlier start left goes when this one
-/// is up, for emptying a folder takes time that a boot has not.
+/// The directory of the framework's own storage, another one at each start: what an earlier start left goes when this
+/// one is up, for emptying a directory takes time that a boot has not.
 ///
-/// A start on a full disk finds room in the place of the earlier one's folder, and of a reserve: a file that only takes
-/// space. The folder alone is not enough, for a crash or a write that failed may have left it smaller than it must be.
+/// A start on a full disk finds room in the place of the earlier one's directory, and of a reserve: a file that only
+/// takes space. The directory alone is not enough, for a crash or a write that failed may have left it smaller than it
+/// must be.
 final class ScratchStorage {
     private static final String PREFIX = "framework";
     /// Bytes that a start and its log surely find room in.
     private static final long ROOM = 16 << 20;
-    /// Bytes of the reserve: the core's folders and files take less, in blocks of 4 KiB.
+    /// Bytes of the reserve: the core's directories and files take less, in blocks of 4 KiB.
     static final int RESERVE = 512 << 10;
     /// Bytes that the reserve leaves to the rest of a start, such as the file that names the control socket.
     static final int SLACK = 16 << 10;
@@ -31,7 +32,7 @@ final class ScratchStorage {
     private final Path reserve;
     private final LongSupplier free;
 
-    /// @param work holds the folders of all starts
+    /// @param work holds the directories of all starts
     ScratchStorage(Path work) {
         this(work, work.toFile()::getUsableSpace);
     }

@@ -24,7 +24,7 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
 
-/// The folder that holds all that one node keeps. At most one process uses it at a time: the holder of an
+/// The directory that holds all that one node keeps. At most one process uses it at a time: the holder of an
 /// operating system lock on `run/lock`, which a crash releases by itself.
 ///
 /// Layout: `config/` one readable file a component, `cache/` bundles by digest, `state/` journal and trust,

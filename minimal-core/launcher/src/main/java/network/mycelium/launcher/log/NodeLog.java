@@ -123,7 +123,7 @@ public final class NodeLog {
             flush();
         }
 
-        /// The process goes on with its standard output.
+        /// The process keeps its standard output open.
         @Override
         public synchronized void close() {
             flush();

@@ -20,10 +20,10 @@ import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 
-/// Activator of the component `core`, which carries a whole core: where another one runs, it puts its own beside it and
-/// has the node go on with that. The launcher verifies it before anything of it starts, and goes back if it does not
-/// come up; this component then fails to start, saying why. Where several versions of it are loaded, the one that was
-/// loaded last counts.
+/// Activator of the component `core`, which contains a whole core. If another core runs, it installs its own beside
+/// that one and switches the node to it. The launcher verifies the new core before any of it starts, and rolls back if
+/// it does not come up. This component then fails to start and reports why. If several versions of it are loaded, the
+/// one that was loaded last is used.
 public final class CoreUpdate implements BundleActivator {
     /// The other nodes learn that this one does as it is told before it is silent for a moment.
     private static final Duration FAREWELL = Duration.ofSeconds(1);
@@ -122,7 +122,7 @@ public final class CoreUpdate implements BundleActivator {
             context.getBundle(0).stop();
         } catch (BundleException e) {
             System.getLogger(CoreUpdate.class.getName())
-                    .log(System.Logger.Level.ERROR, "the node does not go on with the new core", e);
+                    .log(System.Logger.Level.ERROR, "the node cannot switch to the new core", e);
         }
     }
 

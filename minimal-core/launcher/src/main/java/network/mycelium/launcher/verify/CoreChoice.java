@@ -19,11 +19,10 @@ import network.mycelium.launcher.log.NodeLog;
 /// starts. Where the node ended during the trial, it may have been a power cut, and the core is tried once more. Each
 /// step is one atomic rename, so that a power cut leaves the old core or the new one.
 ///
-/// Files in `state/`: `core-next` what shall be tried, `core-trying` what is on trial, `core-current` what came up
-/// (with version and build of the distribution at that time: another distribution is the operator's word, and counts),
-/// `core-rejected` what did not, a line a version with the reason, the newest last. `run/restart`: whoever writes it
-/// and stops the framework has the node start
-/// anew, in the same process.
+/// Files in `state/`: `core-next` names the core to try, and `core-trying` the one on trial. `core-current` names the
+/// one that came up, with the version and build of the distribution at that time: if the operator installs another
+/// distribution, that one wins. `core-rejected` lists failed versions, one per line with the reason, the newest last.
+/// Writing `run/restart` and stopping the framework restarts the node in the same process.
 public final class CoreChoice {
     static final String VERSION_FILE = "core/00-core/version";
     static final String BUILD_FILE = "core/00-core/build";
@@ -45,7 +44,7 @@ public final class CoreChoice {
         this.dist = dist;
     }
 
-    /// @return the folder of the core to start with
+    /// @return the directory of the core to start with
     public Path choose() throws IOException {
         trial = Optional.empty();
         Files.deleteIfExists(restart());

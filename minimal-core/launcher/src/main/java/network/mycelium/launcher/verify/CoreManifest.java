@@ -32,7 +32,7 @@ import network.mycelium.launcher.home.NodeHome;
 ///
 /// Verification happens before any class of the core is loaded: the framework's before the framework starts, the
 /// bundles' before the first of them does. A file that the manifest does not name is as much
-/// a failure as one that differs: it could otherwise be picked up by its folder.
+/// a failure as one that differs: it could otherwise be picked up by its directory.
 public final class CoreManifest {
     public static final String FILE = "core.manifest";
     public static final String SIGNATURE_FILE = "core.manifest.sig";
@@ -92,7 +92,7 @@ public final class CoreManifest {
     /// Verifies the distribution: the manifest against its signature, and every file against the manifest, of
     /// which the bundles are still at work when this returns.
     ///
-    /// @param dist the distribution's folder
+    /// @param dist the distribution's directory
     /// @param known digests of manifests whose signatures this node verified before; those are not verified
     ///     again, which takes longer than all else here
     public static Verified verify(Path dist, Collection<String> known) throws LaunchException {

@@ -14,7 +14,7 @@ public interface Backup {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /// Whether it has also what others have, or what can be made anew.
+    /// Whether it also includes data that other nodes have or that can be rebuilt.
     boolean isFull();
 
     /// Adds a file.

@@ -8,7 +8,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 /// to all the time, or because it must not come back as it was. A service.
 @ConsumerType
 public interface BackupSource {
-    /// Files and folders that only this source puts into a backup, such as `data/stores`, as paths in the node home.
+    /// Files and directories that only this source puts into a backup, such as `data/stores`, as paths in the node
+    /// home.
     List<String> paths();
 
     /// Adds what of them is to come back; nothing, if nothing is.

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// How many calls of a kind run at once, for one caller and for all; at the bound the next is refused. The last places
-/// may be for operators, so that others cannot lock them out. Safe from any thread.
+/// may be for operators, so that others cannot lock them out. Thread-safe.
 public final class CallerSlots {
     private final int total;
     private final int perCaller;

@@ -7,7 +7,7 @@ public class CommandException extends Exception {
     private final int exit;
 
     /// @param exit not 0
-    /// @param message all that the caller is told; empty if he has seen why
+    /// @param message the whole message for the caller; empty if the command has already printed the reason
     public CommandException(int exit, String message) {
         super(message);
         this.exit = exit;

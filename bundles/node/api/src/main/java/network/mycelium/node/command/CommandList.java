@@ -52,7 +52,7 @@ public record CommandList(String scope, List<Command> commands) {
         return each(command -> command.rights(command.access(), true, command.local()), names);
     }
 
-    /// Which of them are given in the node's own shell only, whoever may sign elsewhere.
+    /// Restricts these commands to the node's own shell, even for remote callers that may sign.
     public CommandList localOnly(String... names) {
         return each(command -> command.rights(command.access(), command.usesKey(), true), names);
     }

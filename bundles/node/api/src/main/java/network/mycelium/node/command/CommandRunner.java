@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// Gives commands in the name of callers who reach this node by another way than its shells, such as HTTP. Each is
 /// checked, recorded and cancelled as there, and answers the same JSON. What is for the node's own shell only is
-/// refused, and what uses its key unless the caller [may sign][Caller#signs]. A service; safe from any thread.
+/// refused, and what uses its key unless the caller [may sign][Caller#signs]. A service; thread-safe.
 @ProviderType
 public interface CommandRunner {
     /// Who gives a command.

@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Commands of components that this node could load, as its indexes list them: a service of whoever loads
-/// components. Those of components that are loaded are not among them. Safe from any thread; a call may wait
-/// until the indexes are read.
+/// Commands of components that this node could load, as its indexes list them. The component loader provides this
+/// service. Commands of loaded components are not included. Thread-safe; a call may wait until the indexes are read.
 @ProviderType
 public interface LoadableCommands {
     /// One of them.

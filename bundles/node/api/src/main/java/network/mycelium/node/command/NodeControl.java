@@ -11,6 +11,6 @@ public interface NodeControl {
 
     /// Stops it and starts it again, in the same process.
     ///
-    /// @throws IOException if its launcher cannot be told; then it goes on
+    /// @throws IOException if the launcher cannot be notified; the node then keeps running
     void restart() throws IOException;
 }

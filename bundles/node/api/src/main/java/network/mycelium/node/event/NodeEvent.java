@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Something that changed on this node, or in its network as this node sees it. Whoever may read this node's status
-/// may read it too, so it carries no secret.
+/// A change on this node, or in its network as this node sees it. Every caller that may read the node's status may read
+/// its events, so an event carries no secret.
 ///
 /// @param kind of thing that changed, in small letters and dashes: `component`, `member`, `directive`
 /// @param time when it changed

@@ -1,4 +1,4 @@
-/// What changes on a node, told by the bundle whose it is to whoever listens, such as the HTTP API.
+/// Events of a node. Bundles publish them to listeners, such as the HTTP API.
 @Export
 @Version("1.0.0")
 package network.mycelium.node.event;

@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// The streams of who gives a command, for a program that the command runs for him: all bytes pass as they are, also
-/// those that steer a terminal. The input of a command is one of these, unless a script gives it. Each stream is for
-/// one thread.
+/// The caller's streams, for a program that a command runs. All bytes pass unchanged, including terminal control
+/// sequences. The input of a command is one of these, unless a script provides it. Each stream is for one thread.
 @ProviderType
 public interface CallerStreams {
     OutputStream out();

@@ -1,5 +1,4 @@
-/// What people log in to on a node beside its shell, such as containers: told by the bundle whose it is to whoever lets
-/// people in.
+/// Login targets on a node other than its shell, such as containers. Bundles offer them to login servers.
 @Export
 @Version("1.1.0")
 package network.mycelium.node.login;

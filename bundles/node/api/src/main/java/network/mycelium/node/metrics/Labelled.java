@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import network.mycelium.node.metrics.Metric.Sample;
 
 /// A metric that is kept apart by labels, such as the bytes of each protocol. It has [#MAX_SERIES] sets of labels at
-/// most; what comes with others beyond that is counted together, under [#OTHERS] for each label. Safe from any thread;
+/// most; what comes with others beyond that is counted together, under [#OTHERS] for each label. Thread-safe;
 /// who counts often keeps what [#with] gives.
 ///
 /// @param <S> a [Counter], a [Gauge] or a [Histogram]

@@ -19,7 +19,7 @@ import network.mycelium.node.metrics.Metric.Type;
 /// dials.add();
 /// ```
 ///
-/// Safe from any thread. Names are as Prometheus has them: the capability first, the unit last, in base units (seconds,
+/// Thread-safe. Names are as Prometheus has them: the capability first, the unit last, in base units (seconds,
 /// bytes). Each method throws an `IllegalArgumentException` if a name is no such name, or taken.
 public final class Metrics implements MetricSource {
     private record Kept(Type type, String help, Consumer<Consumer<Sample>> reader) {}

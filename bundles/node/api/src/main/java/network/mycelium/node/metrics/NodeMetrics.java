@@ -3,7 +3,7 @@ package network.mycelium.node.metrics;
 import java.io.IOException;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// The metrics of all bundles of this node, and of the node itself. Safe from any thread.
+/// The metrics of all bundles of this node, and of the node itself. Thread-safe.
 @ProviderType
 public interface NodeMetrics {
     /// The media type of what [#write] writes.

@@ -1,6 +1,5 @@
-/// What a bundle counts and measures, for [Prometheus](https://prometheus.io/docs/concepts/data_model/) and whoever
-/// reads its
-/// format. A bundle registers one [Metrics] as a service; whoever serves them reads [NodeMetrics].
+/// Metrics of bundles, in the data model of [Prometheus](https://prometheus.io/docs/concepts/data_model/). A bundle
+/// registers one [Metrics] as a service; an exporter reads [NodeMetrics].
 @Export
 @Version("1.0.0")
 package network.mycelium.node.metrics;

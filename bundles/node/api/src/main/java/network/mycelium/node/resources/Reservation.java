@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// Something reserved, until it is closed or its bundle stops. Safe from any thread.
+/// Something reserved, until it is closed or its bundle stops. Thread-safe.
 @ProviderType
 public interface Reservation extends AutoCloseable {
     /// Which GPUs, by the paths of their devices: as many as were reserved.

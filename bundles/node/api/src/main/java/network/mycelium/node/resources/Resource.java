@@ -6,7 +6,7 @@ public enum Resource {
     MEMORY,
     /// Bytes on the disk of the node home.
     DISK,
-    /// Thousandths of a processor.
+    /// Thousandths of a CPU.
     PROCESSORS,
     /// Whole GPUs.
     GPUS

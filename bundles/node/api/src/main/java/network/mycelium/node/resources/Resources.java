@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// Reservations of what the machine has. It keeps the books, so that no two bundles count on the same memory; who
 /// reserved something keeps to it by its own means (the size of a virtual machine, a quota). Each bundle has a service
-/// object of its own, and what it reserved is released when the bundle stops. Safe from any thread.
+/// object of its own, and what it reserved is released when the bundle stops. Thread-safe.
 @ProviderType
 public interface Resources {
     /// Reserves all of it, or nothing.

@@ -1,5 +1,4 @@
-/// What a machine gives to bundles beside the heap of the node: memory, disk, processors and GPUs, reserved before they
-/// are used.
+/// Host resources outside the node's heap: memory, disk, CPUs and GPUs. Bundles reserve them before use.
 @Export
 @Version("1.1.0")
 package network.mycelium.node.resources;

@@ -22,7 +22,7 @@ import javax.xml.stream.XMLStreamReader;
 /// @param isOpen whether no metatype describes the PID, so that it takes any key, with or without a factory's name
 public record Metatype(
         boolean isFactory, Map<String, Setting> settings, Map<String, Setting> implicit, boolean isOpen) {
-    /// The folder of a bundle that has the descriptions, each a file `*.xml`.
+    /// The directory of a bundle that has the descriptions, each a file `*.xml`.
     public static final String FOLDER = "OSGI-INF/metatype";
 
     /// Of a PID that a bundle uses and does not describe.

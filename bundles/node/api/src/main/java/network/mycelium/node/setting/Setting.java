@@ -23,7 +23,7 @@ public record Setting(
         String least,
         String most,
         List<String> options) {
-    /// The type of a text that must be an OSGi filter. Whoever sets it checks that, as this package has no parser.
+    /// The type of a text that must be an OSGi filter. The caller validates it, because this package has no parser.
     public static final String FILTER = "Filter";
 
     private static final int MAX_SHOWN = 80;

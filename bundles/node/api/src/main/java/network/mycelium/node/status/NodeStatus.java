@@ -3,7 +3,7 @@ package network.mycelium.node.status;
 import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
-/// What all bundles of this node tell, put together. Safe from any thread.
+/// What all bundles of this node tell, put together. Thread-safe.
 @ProviderType
 public interface NodeStatus {
     /// Lines in a report at most; those of the lowest service ids.

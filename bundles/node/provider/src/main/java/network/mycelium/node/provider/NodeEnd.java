@@ -33,7 +33,7 @@ public final class NodeEnd implements NodeControl {
         this.patience = patience;
     }
 
-    /// On a thread of its own: the framework waits for this very command to end, and whoever gave it notes its outcome.
+    /// Uses its own thread, because the framework waits for this command to end and the shell records its outcome.
     @Override
     public void stop() {
         Thread command = Thread.currentThread();
@@ -54,7 +54,7 @@ public final class NodeEnd implements NodeControl {
     public void restart() throws IOException {
         Path run = Path.of(context.getProperty("mycelium.home"), "run");
         Files.writeString(run.resolve("restart"), "");
-        // Whoever comes from now on is for the node that starts next, and waits for it.
+        // From now on, clients wait for the next node process.
         Files.deleteIfExists(run.resolve("control"));
         stop();
     }

@@ -25,10 +25,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// The moment after the boot: the shell answers, and other bundles are still to come. Who gives a command waits
-/// here for those that it needs, but not longer than [#PATIENCE] after the shell began, and as long again after all
-/// had their turn to start, which a busy machine gives them late: a node in which something is broken must have a shell
-/// that can mend it.
+/// Delays commands after the boot, while the shell responds and other bundles are still starting. A command waits here
+/// for the bundles that it needs. It waits at most `PATIENCE` after the shell started, and as long again after all
+/// bundles had their turn to start, which is late on a busy host. The limit keeps the shell usable for repairs.
 @Component(service = BootGate.class)
 public final class BootGate {
     static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -45,7 +45,7 @@ final class CommandCall implements Shell.Call {
     private Runnable onCancel = () -> {};
 
     /// @param name for the log
-    /// @param abandoned counts those that were cancelled and go on
+    /// @param abandoned counts the calls that were cancelled but still run
     CommandCall(String name, OutputStream out, OutputStream error, AtomicInteger abandoned) {
         this.name = name;
         this.abandoned = abandoned;
@@ -74,7 +74,7 @@ final class CommandCall implements Shell.Call {
     }
 
     CommandCall start(Work work) {
-        // No virtual thread: those of commands that compute and do not end would leave no processor to all others.
+        // A platform thread: commands in an endless computation would starve all other virtual threads.
         Thread runs = Thread.ofPlatform().daemon().name("command " + name).unstarted(() -> run(work));
         synchronized (this) {
             thread = runs;

@@ -42,8 +42,8 @@ final class CommandRecord {
                 .orElse(DONE);
     }
 
-    /// Before a command runs. What comes from elsewhere is not done if it cannot be put on record; who sits at the
-    /// node must be able to mend it.
+    /// Called before a command runs. A remote command is refused if it cannot be recorded. A local command still runs,
+    /// so that the operator can repair the node.
     void begin(KnownCommand command, List<String> arguments, User user) throws IOException {
         String text = text(command, arguments);
         boolean isRecorded = isRecorded(command, user);

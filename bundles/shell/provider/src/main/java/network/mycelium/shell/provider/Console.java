@@ -144,7 +144,7 @@ final class Console {
     }
 
     private Call begin(String line, ConsoleInput input) {
-        // Before the command begins: it may show something, and get Ctrl-C for it, sooner than this thread goes on.
+        // Set up first: the command may print output and receive Ctrl-C before this thread continues.
         var begun = new CompletableFuture<Call>();
         terminal.handle(Signal.INT, signal -> {
             var _ = begun.thenAccept(call -> call.cancel("Ctrl-C"));

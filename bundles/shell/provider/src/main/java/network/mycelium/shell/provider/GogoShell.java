@@ -43,12 +43,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// The shell by Felix Gogo, with JLine at the terminal. It needs nothing of the node but Gogo, so that whatever is
-/// broken there is a shell to mend it.
+/// The shell, based on Felix Gogo, with JLine at the terminal. It depends only on Gogo, so it stays available for
+/// repairs when other bundles fail.
 @Component
 public final class GogoShell implements Shell {
-    /// Commands that were cancelled and go on, at most; then others must wait until some end. The node's own shell
-    /// need not.
+    /// The limit of cancelled commands that still run. At the limit, new commands must wait until some end. The node's
+    /// own shell is exempt.
     static final int MAX_ABANDONED = 16;
 
     /// Gogo's name of what it calls in place of a command that is not there.
@@ -88,7 +88,7 @@ public final class GogoShell implements Shell {
         return new RemoteSession(this, in, out, screen, user);
     }
 
-    /// Somebody at a terminal, until he leaves.
+    /// Runs an interactive session until the user leaves.
     ///
     /// @param begins is told before the first prompt
     void interact(Terminal terminal, User user, Consumer<Console> begins) throws InterruptedException {

@@ -29,10 +29,9 @@ import org.apache.sshd.common.session.Session;
 import org.apache.sshd.server.auth.pubkey.PublickeyAuthenticator;
 import org.apache.sshd.server.session.ServerSession;
 
-/// Who may log in: the keys in `authorized_keys`, in OpenSSH's format. The file is read anew at each login, so a key
-/// that is taken out is out at once. A file that others could write, itself or by its folder, lets nobody in; a line
-/// that is not understood lets that key not in. Health reports why, and so does the log, once for each state of
-/// the file.
+/// The keys that may log in, from `authorized_keys` in OpenSSH's format. The file is read at each login, so removing a
+/// key takes effect at once. All logins are refused if other users can write the file or its directory. A key on an
+/// invalid line is refused. Health reports why, and so does the log, once for each state of the file.
 final class AuthorizedKeys implements PublickeyAuthenticator {
     private static final Logger LOG = System.getLogger(AuthorizedKeys.class.getName());
     private static final int MAX_FILE = 1 << 20;

@@ -18,8 +18,7 @@ import network.mycelium.node.backup.Backup;
 import network.mycelium.storage.StorageException;
 import org.jdbi.v3.core.ConnectionException;
 
-/// The file of the H2 database in the node home. One that is damaged is set aside, so that the node goes on with an
-/// empty one.
+/// The file of the H2 database in the node home. A damaged file is set aside, and the node continues with an empty one.
 record EmbeddedFile(Path database) {
     private static final Logger LOG = System.getLogger(EmbeddedFile.class.getName());
 
@@ -120,7 +119,8 @@ record EmbeddedFile(Path database) {
         }
         LOG.log(
                 Level.ERROR,
-                "the database {0} is damaged and is kept as {1}; an empty one takes its place, so the history begins anew. To have it back, put a backup in its place while the node is down: {2}",
+                "the database {0} is damaged and is kept as {1}; an empty one takes its place, so the history"
+                        + " starts empty. To restore it, put a backup in its place while the node is down: {2}",
                 file(),
                 aside,
                 root.getMessage());

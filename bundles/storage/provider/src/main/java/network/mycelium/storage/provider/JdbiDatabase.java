@@ -45,8 +45,7 @@ public final class JdbiDatabase implements Database, BackupSource {
     @ObjectClassDefinition(name = "Storage")
     @interface Config {
         @AttributeDefinition(
-                description =
-                        "JDBC URL, jdbc:h2:... or jdbc:postgresql:...; empty: H2 in the folder data of the node home")
+                description = "JDBC URL, jdbc:h2:... or jdbc:postgresql:...; empty: H2 in the node home, under data")
         String url() default "";
 
         @AttributeDefinition(description = "Database user")
@@ -66,7 +65,7 @@ public final class JdbiDatabase implements Database, BackupSource {
     /// Where the database is in the node home.
     private final Optional<EmbeddedFile> embedded;
 
-    /// What has run, in case the tables must be made anew. Guarded by this.
+    /// The migrations that have run, in case the tables must be recreated. Guarded by this.
     private final Map<String, List<Migration>> migrated = new LinkedHashMap<>();
 
     private Jdbi jdbi;

@@ -16,11 +16,10 @@ import network.mycelium.storage.StorageException;
 
 /// Runs what has not run yet, and remembers number and digest of each migration in the table `mycelium_migration`.
 ///
-/// Where a change of tables is part of a transaction, as in PostgreSQL, all is one. H2 commits each such change by
-/// itself, so there each statement is a step: the table `mycelium_migration_step` says which is next. After a crash the
-/// steps go on from there. The one that was next may have been done all the same, as its change of a table and the note
-/// of it are two commits; so it, and it alone, may find that what it makes is there, or that what it takes away is
-/// gone.
+/// Where schema changes are transactional, as in PostgreSQL, a migration is atomic. H2 commits each schema change
+/// separately, so there each statement is a step, and the table `mycelium_migration_step` records the next one. After a
+/// crash the migration resumes at that step. The step may already have run, because the change and its record are two
+/// commits. So only this step tolerates that what it creates exists, or that what it drops is gone.
 final class Migrations {
     private static final String TABLE = """
             CREATE TABLE IF NOT EXISTS mycelium_migration (

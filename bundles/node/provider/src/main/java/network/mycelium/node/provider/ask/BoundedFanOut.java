@@ -19,7 +19,7 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /// Asks services of other bundles one question, all at once and for a bounded time. One that fails or hangs keeps no
-/// other up; one that does not heed its interruption is not asked again before it has ended. Safe from any thread.
+/// other up; one that does not heed its interruption is not asked again before it has ended. Thread-safe.
 public final class BoundedFanOut<S, T> {
     /// What is asked.
     public interface Question<S, T> {
@@ -70,7 +70,7 @@ public final class BoundedFanOut<S, T> {
         return answers;
     }
 
-    /// No virtual thread: those of sources that compute and do not end would leave no processor to all others.
+    /// Uses a platform thread: sources in an endless computation would starve all other virtual threads.
     private FutureTask<T> begin(S source) {
         var task = new FutureTask<>(() -> question.ask(source));
         Thread.ofPlatform().daemon().name(type.getSimpleName()).start(() -> {
@@ -80,8 +80,8 @@ public final class BoundedFanOut<S, T> {
         return task;
     }
 
-    /// What is left of the limit for all. Time in which the whole machine stands still does not count: nobody can
-    /// answer then.
+    /// The remaining time of the shared timeout. Time in which the host is paused does not count, because no source can
+    /// respond then.
     private final class Patience {
         private long end = nanos.getAsLong() + limit.toNanos();
 

@@ -34,7 +34,7 @@ final class HomeFiles extends SimpleFileVisitor<Path> {
     private final Set<Path> others = new HashSet<>();
     private final Backup backup;
 
-    /// @param others files and folders that are passed over, as paths in the home
+    /// @param others files and directories that are passed over, as paths in the home
     HomeFiles(Path home, List<String> others, Backup backup) {
         this.home = home;
         others.forEach(path -> this.others.add(home.resolve(path)));
@@ -53,7 +53,7 @@ final class HomeFiles extends SimpleFileVisitor<Path> {
         }
     }
 
-    /// Also where a folder or a file is a link to another disk.
+    /// Also where a directory or a file is a link to another disk.
     private void walk(String folder) throws IOException {
         if (Files.isDirectory(home.resolve(folder))) {
             Files.walkFileTree(home.resolve(folder), EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, this);

@@ -39,7 +39,7 @@ final class TypedPassphrase {
                 throw new IOException("No passphrase was given. Nothing was written.");
             }
             if (key == BACKSPACE || key == DELETE) {
-                // The whole line: what is not seen is not mended.
+                // Erases the whole line, because hidden input cannot be edited.
                 typed.reset();
             } else {
                 typed.write(key);

@@ -61,7 +61,7 @@ public final class HomeCheck implements HealthCheck {
         damaged.stream()
                 .limit(MAX_NAMED)
                 .forEach(file -> problems.add(new Problem(
-                        file + " is what was left of a damaged file; the node goes on without it",
+                        file + " is what was left of a damaged file; the node continues without it",
                         "restore the file from a backup if you need it, then move this one out of the home")));
         if (damaged.size() > MAX_NAMED) {
             problems.add(new Problem(

@@ -1,6 +1,6 @@
 package network.mycelium.node.provider.log;
 
-/// Text on its way to somebody who may take it slowly. Nobody waits for him: what there is no room for is counted.
+/// Buffers text for a reader that may be slow. Writers never wait: text that does not fit is dropped and counted.
 final class Backlog {
     /// Characters that wait at most; a single entry may be longer.
     static final int ROOM = 256 << 10;

@@ -10,9 +10,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/// The lines of the log from some point on, and whatever comes later, through all its files: `node.0.log` is the
-/// newest, and gets the next number when it is full. One that is being read is read to its end, whatever it is called
-/// by then. Who falls behind by more than all files goes on with the oldest. For one thread.
+/// Follows the log from a position, across all its files. `node.0.log` is the newest, and gets the next number when it
+/// is full. An open file is read to its end, even if it is renamed. A reader that falls behind all files resumes at the
+/// oldest. Not thread-safe.
 final class LogTail implements AutoCloseable {
     /// As many as the launcher keeps.
     private static final int FILES = 3;

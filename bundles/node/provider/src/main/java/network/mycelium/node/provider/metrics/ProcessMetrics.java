@@ -49,7 +49,7 @@ public final class ProcessMetrics {
         all.add(new Metric(
                 "process_cpu_seconds_total",
                 Type.COUNTER,
-                "Processor time that the process has used.",
+                "CPU time that the process has used.",
                 List.of(new Sample("", java.util.Map.of(), cpuSeconds()))));
         return all;
     }

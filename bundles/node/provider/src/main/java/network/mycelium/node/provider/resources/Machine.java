@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record Machine(Path root, Path home) {
     private static final int KIB = 1024;
 
-    /// Three quarters of the memory of the machine, or of its control group, without the heap.
+    /// Three quarters of the memory of the host or of the node's cgroup, without the heap.
     long memory() throws IOException {
         long total = Runtime.getRuntime().maxMemory();
         Path known = root.resolve("proc/meminfo");

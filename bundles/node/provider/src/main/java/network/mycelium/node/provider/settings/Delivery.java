@@ -23,7 +23,7 @@ final class Delivery {
 
     /// For what was changed before this is called.
     ///
-    /// @param patience with components: one that takes longer goes on by itself
+    /// @param patience the timeout for components; a slower one continues in the background
     static void await(BundleContext context, ConfigurationAdmin configurations, Duration patience) throws IOException {
         String next = NEXT + COUNT.incrementAndGet();
         var told = new CountDownLatch(1);

@@ -216,7 +216,7 @@ public final class Settings {
     ///
     /// @param values by pid
     private record Content(Map<String, Map<String, Object>> values, List<SettingProblem> problems) {
-        /// One that cannot be read just now goes on as it was.
+        /// A file that is unreadable at the moment keeps its previous settings.
         boolean isUnreadable(String pid) {
             return problems.stream()
                     .anyMatch(p ->

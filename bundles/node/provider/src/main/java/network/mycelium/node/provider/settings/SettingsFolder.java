@@ -43,7 +43,7 @@ final class SettingsFolder {
                         file.getFileName().toString(),
                         seen.lastModifiedTime() + " " + seen.size() + " " + seen.fileKey());
             } catch (NoSuchFileException e) {
-                LOG.log(Level.DEBUG, "gone since the folder was listed: {0}", file);
+                LOG.log(Level.DEBUG, "deleted since the directory was listed: {0}", file);
             }
         }
         return stamps;
@@ -93,7 +93,7 @@ final class SettingsFolder {
                     read.put(pid, SettingsFile.parse(content));
                 }
             } catch (NoSuchFileException e) {
-                LOG.log(Level.DEBUG, "gone since the folder was listed: {0}", file);
+                LOG.log(Level.DEBUG, "deleted since the directory was listed: {0}", file);
             } catch (IOException e) {
                 problems.add(whole(pid, "it cannot be read: " + e));
             }

@@ -68,7 +68,7 @@ public final class StatusBoard implements NodeStatus {
         return all;
     }
 
-    /// Whoever asks has what was said last, and has it asked anew if that is old.
+    /// Returns the last report, and requests a new one if it is old.
     @Override
     public Map<String, String> report() {
         if (System.nanoTime() - asked >= FRESH.toNanos() && asking.compareAndSet(false, true)) {

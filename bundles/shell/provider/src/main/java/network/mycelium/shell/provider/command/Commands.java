@@ -79,7 +79,7 @@ public final class Commands {
         return ask(Duration.ZERO, there -> there.patience(name[0], name[1].startsWith("--") ? "" : name[1]));
     }
 
-    /// Asks whoever loads components.
+    /// Queries the component loader.
     private <T> T ask(T otherwise, Function<LoadableCommands, T> question) {
         ServiceReference<LoadableCommands> service = context.getServiceReference(LoadableCommands.class);
         LoadableCommands there = service == null ? null : context.getService(service);

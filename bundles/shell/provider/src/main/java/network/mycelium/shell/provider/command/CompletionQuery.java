@@ -32,7 +32,7 @@ public final class CompletionQuery {
         return otherwise;
     }
 
-    /// In steps: where the whole machine stands still, that takes one of them, and not all the time there is.
+    /// Waits in steps, so that a pause of the host uses up one step and not the whole timeout.
     static <T> T await(Future<T> answer) throws InterruptedException, ExecutionException, TimeoutException {
         for (int left = STEPS; ; left--) {
             try {

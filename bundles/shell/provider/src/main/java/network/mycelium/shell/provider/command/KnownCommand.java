@@ -19,7 +19,7 @@ import org.osgi.framework.ServiceReference;
 /// @param summary one line, maybe empty
 /// @param usage its words, maybe empty; see [Usage]
 /// @param usesKey whether it signs by this node's key, or speaks to others in this node's name
-/// @param remote whether it may be given from elsewhere; if it uses the key, by whoever may sign
+/// @param remote whether remote callers may run it; if it uses the key, only callers that may sign
 /// @param ours whether it is of this project: it reads its words itself
 /// @param component what has to be loaded for it; empty if it is there
 /// @param described the command as its group or an index describes it; empty for a plain Gogo service

@@ -42,7 +42,7 @@ public final class OnDemand {
     /// does.
     ///
     /// @throws CommandFailure with [#NOT_LOADED] if the user did not say that it be loaded
-    /// @throws IllegalArgumentException if he may not load it
+    /// @throws IllegalArgumentException if the user may not load it
     public Called loading(Called called, User user) {
         KnownCommand wanted = called.command();
         String why =

@@ -90,7 +90,7 @@ public record Usage(Map<String, String> options, List<List<Place>> ways) {
         return new Next(words, kinds);
     }
 
-    /// @return null if this way does not go on after these words
+    /// @return null if this form of the command does not continue after these arguments
     private static Place place(List<Place> way, List<String> before) {
         for (int i = 0; i < before.size(); i++) {
             Place place = at(way, i);

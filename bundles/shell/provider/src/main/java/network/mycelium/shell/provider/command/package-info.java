@@ -1,2 +1,2 @@
-/// The commands that there are, whoever brings them: found, checked, explained, and called.
+/// Finds, checks, describes and calls the commands of all bundles.
 package network.mycelium.shell.provider.command;

@@ -32,7 +32,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// Commands for the running node from the command line of its machine: a Unix socket in a folder that only the
+/// Commands for the running node from the command line of its machine: a Unix socket in a directory that only the
 /// owner of the node home can enter. The protocol is told in the launcher's `ControlClient`. At most 16 commands and
 /// sessions run at once; at the bound the next waits. A command whose client goes away is cancelled.
 @Component(service = ControlSocket.class, immediate = true)
@@ -76,7 +76,7 @@ public final class ControlSocket {
         Thread.ofPlatform().daemon().name("control-socket").start(this::accept);
     }
 
-    /// A home with a long path gets a private folder for its socket elsewhere.
+    /// A home with a long path gets a private directory for its socket elsewhere.
     private static Path place(Path run) throws IOException {
         Path near = run.resolve("node.sock");
         return near.toString().length() <= MAX_PATH
@@ -121,7 +121,7 @@ public final class ControlSocket {
                 answer.writeByte(0);
                 count = in.readInt();
             }
-            // Whoever can open the socket owns the node.
+            // A user who can open the socket owns the node.
             var owner = new Shell.User(
                     "operator", System.getProperty("user.name"), Access.FULL, Shell.Origin.CONTROL_SOCKET, directory);
             int exit = count == SESSION ? interact(in, answer, owner) : execute(words(in, count), in, answer, owner);

@@ -13,7 +13,7 @@ import org.apache.felix.service.command.Process;
 /// Gogo's `cat`, `echo`, `head` and the like, without colours and with this shell's error messages.
 final class TextCommands extends Posix {
     TextCommands() {
-        // Only `watch`, which is not offered, needs the command processor.
+        // Only `watch`, which is not offered, needs the `CommandProcessor`.
         super(null);
     }
 

@@ -8,14 +8,14 @@ import network.mycelium.shell.Shell.Origin;
 import network.mycelium.shell.Shell.User;
 import org.jline.reader.impl.history.DefaultHistory;
 
-/// What a user typed, without secrets. Each user has a history of his own; that of users with full access is kept in a
-/// file.
+/// The lines that a user typed, without secrets. Each user has a separate history. It is stored in a file for users
+/// with full access.
 public final class ConsoleHistory extends DefaultHistory {
     public static final int MAX_LINES = 2000;
 
     /// The file of a user, below the home.
     ///
-    /// @return null if nothing of his is kept
+    /// @return null if the user's history is not stored
     public static Path file(Path home, User user) {
         if (user.access() != Access.FULL) {
             return null;

@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.Component;
 /// `words`: what the shell of this node would offer for Tab, for the completion of other shells.
 @Component(service = CommandGroup.class)
 public final class NextWords implements CommandGroup {
-    /// Whoever may ask owns the node.
+    /// Only the node's owner can request completions.
     private static final User OWNER = new User("operator", "completion", Access.FULL, Origin.CONTROL_SOCKET);
 
     private final Commands commands;

@@ -77,7 +77,7 @@ final class BlockCompactor {
         }
     }
 
-    /// Gives the files as a power cut would leave them now, but the index, which is made anew from them.
+    /// Copies the files as a power cut would leave them now, except the index, which is rebuilt from them.
     void copyTo(FileTaker taker) throws IOException {
         // Nothing moves meanwhile.
         compacting.lock();

@@ -157,7 +157,7 @@ final class BlockFiles {
         empty.forEach(segment -> segments.remove(segment.number()));
     }
 
-    /// Deletes what [left][#leave] before; others go on meanwhile.
+    /// Deletes the segments that [left][#leave] before, without blocking other threads.
     void delete(Collection<BlockSegment> gone) throws IOException {
         for (BlockSegment segment : gone) {
             segment.delete(disk);

@@ -375,7 +375,7 @@ final class BlockIndex implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.log(
                     Level.WARNING,
-                    "the index of blocks did not close, and is made anew if need be: {0}",
+                    "the index of blocks did not close, and is rebuilt if necessary: {0}",
                     e.getMessage());
             store.closeImmediately();
         }

@@ -96,7 +96,7 @@ final class BlockJournal implements AutoCloseable {
     private static final long QUOTA = 64L << 30;
     private static final int CHUNK = 64 << 10;
     private static final int BATCH = 1000;
-    /// It is written anew when it has this many more entries than are needed.
+    /// The journal is rewritten when it has this many obsolete entries.
     private static final int SPARE = 20_000;
     /// Bytes of an entry or a note, about.
     private static final long USUAL = 64;
@@ -189,7 +189,7 @@ final class BlockJournal implements AutoCloseable {
         }
     }
 
-    /// The damage was told when it was opened; a store of blocks goes on.
+    /// The damage was reported at opening; a block store stays usable.
     private void giveUpDamagedEnd() {
         if (log.endDamaged()) {
             log.truncateFrom(log.next());

@@ -34,7 +34,7 @@ final class BlockOpening {
     /// What does not count any more.
     private final Places gone = new Places();
 
-    /// Of these what the index may still have; none if it is made anew.
+    /// The removed blocks that the index may still contain; none if the index is rebuilt.
     private final List<BlockJournal.Removed> removed = new ArrayList<>();
 
     private final List<BlockJournal.Quarantined> quarantined = new ArrayList<>();
@@ -118,7 +118,7 @@ final class BlockOpening {
         if (journal.next() > 1) {
             LOG.log(
                     Level.WARNING,
-                    "the index of the blocks in {0} is made anew from the blocks themselves, which takes a while: {1}",
+                    "the index of the blocks in {0} is rebuilt from the blocks themselves, which takes a while: {1}",
                     disk.place(),
                     why);
         }
@@ -306,7 +306,7 @@ final class BlockOpening {
     /// What cannot be opened, for people.
     static StorageException failed(Disk disk, Exception e) {
         return new StorageException(
-                "The blocks in %s cannot be opened: %s. Make the folder one that this user can write, with room on its disk, and try again."
+                "The blocks in %s cannot be opened: %s. Make the directory writable, free disk space, and try again."
                         .formatted(disk.place(), e),
                 e);
     }

@@ -58,7 +58,7 @@ final class BlockStoreState {
         }
     }
 
-    /// What failed before is tried anew from what is on the disk.
+    /// Retries what failed before, from the state on the disk.
     private void checkUsable() {
         checkOpen();
         if (!broken.isEmpty()) {

@@ -57,7 +57,7 @@ final class BlockWriter {
         return isAdded;
     }
 
-    /// While others go on and hash. What fails is found again by who syncs.
+    /// Syncs while other threads continue hashing. The next explicit sync reports a failure.
     private void syncAlong() {
         var last = state.files.segments.lastEntry();
         if (last != null

@@ -90,7 +90,7 @@ final class Compaction {
         return files == now;
     }
 
-    /// Writes what counts; others go on meanwhile.
+    /// Copies the live blocks, without blocking other threads.
     void copy(Aside aside) throws IOException {
         if (!isCopying) {
             return;
@@ -174,7 +174,7 @@ final class Compaction {
         copy.sync();
     }
 
-    /// Gives the space back; others go on meanwhile.
+    /// Frees the disk space, without blocking other threads.
     void deleteSources() throws IOException {
         files.delete(sources);
     }

@@ -3,7 +3,7 @@ package network.mycelium.storage.provider.disk;
 import java.io.IOException;
 import java.util.List;
 
-/// A folder with files. It is handed in, so that a test can take the power away or leave no room.
+/// A directory with files. It is handed in, so that a test can take the power away or leave no room.
 public interface Disk {
     /// Where it is, for messages.
     String place();
@@ -25,6 +25,6 @@ public interface Disk {
     /// The names are on the disk when this returns.
     void sync() throws IOException;
 
-    /// A folder in it, made if it is not there.
+    /// A directory in it, made if it is not there.
     Disk folder(String name) throws IOException;
 }

@@ -3,7 +3,7 @@ package network.mycelium.storage.provider.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A file that is read and written at any place. Safe from any thread; an interrupt ends no call.
+/// A file that is read and written at any place. Thread-safe; an interrupt ends no call.
 public interface DiskFile extends AutoCloseable {
     long size() throws IOException;
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.SteadyFile;
 
-/// A folder of the file system.
+/// A directory of the file system.
 public final class FolderDisk implements Disk {
     private final Path folder;
 
@@ -19,7 +19,7 @@ public final class FolderDisk implements Disk {
         this.folder = folder;
     }
 
-    /// Makes the folder if it is not there.
+    /// Makes the directory if it is not there.
     public static FolderDisk at(Path folder) throws IOException {
         AtomicFiles.createFolders(folder);
         return new FolderDisk(folder);

@@ -147,7 +147,7 @@ final class LogOpening {
         Optional<SegmentScan.Bad> cut = newest.openNewest();
         cut.ifPresent(bad -> LOG.log(
                 Level.WARNING,
-                "the log in {0} was being written when the node stopped: it goes on from record {1}; {2}",
+                "the log in {0} was being written when the node stopped: it continues from record {1}; {2}",
                 disk.place(),
                 bad.first(),
                 bad.damage(newest.name()).what()));

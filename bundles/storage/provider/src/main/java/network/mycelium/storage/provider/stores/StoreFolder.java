@@ -16,7 +16,7 @@ import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.disk.FileTaker;
 import network.mycelium.storage.provider.disk.FolderDisk;
 
-/// The folder of one store, `BUNDLE/NAME`, with a file `store` that says what it is: `kind`, the `quota` of its
+/// The directory of one store, `BUNDLE/NAME`, with a file `store` that says what it is: `kind`, the `quota` of its
 /// bundle, and the `operator.quota` if there is one.
 ///
 /// A store that is being removed has another name, which no store can have; what a crash leaves of it is removed
