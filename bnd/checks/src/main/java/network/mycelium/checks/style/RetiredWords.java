@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Prose uses standard terms, so that readers can search for them. `retired-words.txt` lists the replacements.
+/// Java is checked only below `src/main`.
 ///
 /// @param checked the kinds of prose that the rule applies to
 record RetiredWords(List<Prose> checked) implements Rule {
@@ -25,6 +26,9 @@ record RetiredWords(List<Prose> checked) implements Rule {
     public List<Problem> check(List<SourceFile> files) {
         List<Problem> problems = new ArrayList<>();
         for (SourceFile file : files) {
+            if (file.is("java") && !file.path().contains("src/main/")) {
+                continue;
+            }
             for (Prose prose : checked) {
                 prose.of(file).forEach(line -> check(file, line, problems));
             }

@@ -20,7 +20,7 @@ final class Rules {
             new MissingTests(),
             new MissingClasses(),
             new DeadLinks(),
-            new RetiredWords(List.of(Prose.MARKDOWN)),
+            new RetiredWords(List.of(Prose.MARKDOWN, Prose.JAVA_STRINGS, Prose.JAVA_COMMENTS)),
             new LineRule(
                     "white-space",
                     file -> !file.is("bnd"),

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RetiredWordsTest {
     private static final SourceFile JAVA = new SourceFile(
-            "A.java",
+            "src/main/A.java",
             List.of(
                     "/// Safe from any thread; see `patience`.",
                     "int patience = '\"'; /* first line",
@@ -77,7 +77,7 @@ class RetiredWordsTest {
     @Test
     void parameter_names_and_json_fields_are_accepted() {
         SourceFile file = new SourceFile(
-                "A.java",
+                "src/main/A.java",
                 List.of("/// @param folder the home", "/// @param home a folder", "put(\"folder\", \"a folder\");"));
         assertThat(new RetiredWords(List.of(Prose.JAVA_COMMENTS, Prose.JAVA_STRINGS)).check(List.of(file)))
                 .extracting(Problem::line)
@@ -85,12 +85,14 @@ class RetiredWordsTest {
     }
 
     @Test
-    void the_build_checks_markdown_only() {
-        List<SourceFile> files = List.of(JAVA, new SourceFile("a.md", List.of("anew")));
+    void the_build_checks_pages_and_product_code_but_not_tests() {
+        List<SourceFile> files =
+                List.of(JAVA, new SourceFile("src/test/A.java", JAVA.lines()), new SourceFile("a.md", List.of("anew")));
         assertThat(Rules.ALL.stream()
                         .filter(rule -> rule.name().equals("retired-word"))
                         .flatMap(rule -> rule.check(files).stream()))
-                .extracting(Problem::path)
-                .containsExactly("a.md");
+                .extracting(problem -> problem.path() + ":" + problem.line())
+                .containsExactlyInAnyOrder(
+                        "src/main/A.java:1", "src/main/A.java:3", "src/main/A.java:4", "src/main/A.java:6", "a.md:1");
     }
 }
