@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +21,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
@@ -42,8 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("web")
 class DashboardIT {
     private static final String HOSTILE = "<img src=%s onerror=document.title='owned'>";
-    private static final int MOST_PACKED_BYTES = 300_000;
-    private static final Path PICTURES = Boolean.getBoolean("pictures.record")
+    static final Path PICTURES = Boolean.getBoolean("pictures.record")
             ? ForeignPeers.checkout().resolve("docs/pictures")
             : Path.of("target/pictures");
 
@@ -148,20 +144,6 @@ class DashboardIT {
                 .POST(BodyPublishers.ofString("x"))
                 .build();
         assertThat(client.send(post, BodyHandlers.ofString()).statusCode()).isEqualTo(401);
-    }
-
-    @Test
-    void all_of_the_page_is_within_300_kb_when_it_is_packed() throws Exception {
-        var packed = new ByteArrayOutputStream();
-        try (Stream<Path> all = Files.walk(ForeignPeers.checkout().resolve("bundles/dashboard/target/page"))) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                try (var gzip = new GZIPOutputStream(packed)) {
-                    Files.copy(file, gzip);
-                }
-            }
-        }
-        System.out.printf("The page has %d bytes by gzip%n", packed.size());
-        assertThat(packed.size()).isBetween(1, MOST_PACKED_BYTES);
     }
 
     @Test
@@ -402,45 +384,5 @@ class DashboardIT {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(TestNetwork.rows(founder, "network", "directives"))
                         .isEmpty());
-    }
-
-    /// The network is simulated, by what the page is developed with.
-    @Test
-    void a_thousand_members_are_shown() throws Exception {
-        Path built = ForeignPeers.checkout().resolve("bundles/dashboard/target");
-        Process simulation = new ProcessBuilder(
-                        "node",
-                        built.resolve("web/test/web/simulation.js").toString(),
-                        built.resolve("page").toString(),
-                        "1000")
-                .redirectError(Redirect.INHERIT)
-                .start();
-        try (Browser browser = browser("thousand");
-                var output = simulation.inputReader()) {
-            String port = output.readLine();
-            browser.window(1360, 900, true);
-            browser.open("http://127.0.0.1:%s/dashboard/#token=any".formatted(port));
-            await().atMost(SOON).until(() -> browser.value("document.documentElement.dataset.ready") != null);
-            double seconds = browser.workedSeconds();
-            System.out.printf(
-                    "1,000 members: the page worked %.2f s, and was ready %s ms after it was opened%n",
-                    seconds, browser.value("document.documentElement.dataset.ready"));
-            assertThat(browser.value("document.querySelectorAll('.node').length"))
-                    .isEqualTo(1000);
-            browser.picture(PICTURES.resolve("dashboard-thousand.webp"));
-
-            browser.awaitText("stock has 1/2 replicas ready", "Raft group", "Lower bound");
-            for (int width : List.of(1440, 1000, 700, 390)) {
-                browser.window(width, 900, false);
-                assertThat(new DashboardPage(browser).brokenWords())
-                        .as("at %d px", width)
-                        .isEmpty();
-                assertThat(browser.value("document.documentElement.scrollWidth"))
-                        .isEqualTo(width);
-            }
-        } finally {
-            simulation.destroy();
-            simulation.waitFor();
-        }
     }
 }
