@@ -17,6 +17,7 @@ import java.util.List;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.pump.Buffers;
 import network.mycelium.containers.network.wire.Opened;
 import network.mycelium.libp2p.core.wire.Delimited;
 import org.awaitility.Awaitility;
@@ -47,7 +48,7 @@ class IdleConnectionsTest {
             System.out.printf(
                     "%d idle connections to another node take %d bytes of the heap each, and %d KiB beside it%n",
                     COUNT, each, buffers >> 10);
-            assertThat(each).isBetween(1_000L, 12_000L);
+            assertThat(each).isBetween(1_000L, Buffers.SIZE / 4L);
             assertThat(buffers).isLessThan(EndpointSettings.of("a").buffers());
         } finally {
             clients.forEach(Process::destroy);

@@ -22,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.pump.Buffers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -142,7 +143,8 @@ class LoadTest {
             await().until(() -> endpoints.usage().get("web.default").connections() == count + 50);
             long each = (used() - before) / count;
             System.out.printf("%d idle connections take %d bytes each%n", count, each);
-            assertThat(each).isBetween(1_000L, 12_000L);
+            // An idle connection holds no large buffer. The size of its two parked stacks depends on the JIT compiler.
+            assertThat(each).isBetween(1_000L, Buffers.SIZE / 4L);
         } finally {
             for (SocketChannel end : ends) {
                 end.close();
