@@ -48,8 +48,7 @@ class ArchitectureIT {
     private static final Predicate<String> CORE = name -> name.matches("network\\.mycelium\\.\\w+\\.core(\\..*)?");
 
     /// The modules that have a cycle between their own packages. Do not add to them.
-    private static final List<String> KNOWN_CYCLES =
-            List.of("bft.provider", "containers.provider", "containers.runtime", "shell.provider", "spores.provider");
+    private static final List<String> KNOWN_CYCLES = List.of("containers.runtime", "shell.provider", "spores.provider");
 
     private static List<BuiltModule> modules() {
         try {
