@@ -241,7 +241,7 @@ final class Vectors {
                     'w', 'e', 'a', (byte) 0xc3, 'h', 'e', 'r'
                 }),
                 "canonical");
-        refused("statement", Arrays.copyOf(statement, cut), "cut off");
+        refused("statement", Arrays.copyOf(statement, cut), "truncated");
         byte[] old = genesis.bytes().clone();
         old[1] = 1;
         refused("genesis", old, "this network is of format 1");

@@ -75,7 +75,7 @@ class NetworkCheckTest {
     @Test
     void a_director_that_completes_no_pass_is_a_problem() {
         assertThat(NetworkCheck.stalled(Duration.ofSeconds(119))).isEmpty();
-        assertThat(NetworkCheck.stalled(Duration.ofSeconds(120)).map(Problem::problem))
+        assertThat(NetworkCheck.stalled(Duration.ofMinutes(2)).map(Problem::problem))
                 .contains("this node has not applied the directives for 120 s");
     }
 }

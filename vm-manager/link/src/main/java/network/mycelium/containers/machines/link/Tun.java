@@ -109,7 +109,7 @@ public final class Tun implements AutoCloseable {
     private static int check(MemorySegment state, int result, String name) throws IOException {
         if (result < 0) {
             throw new IOException(
-                    ("Cannot create the interface %s (error %d): this requires root or CAP_NET_ADMIN, and /dev/net/tun")
+                    "Cannot create the interface %s (error %d): this requires root or CAP_NET_ADMIN, and /dev/net/tun"
                             .formatted(name, (int) ERROR.get(state, 0L)));
         }
         return result;
