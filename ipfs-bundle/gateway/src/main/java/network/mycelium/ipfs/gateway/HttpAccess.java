@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import network.mycelium.ipfs.content.Content;
+import network.mycelium.ipfs.content.NameResolver;
+import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.gateway.rpc.Rpc;
 import network.mycelium.ipfs.gateway.rpc.RpcNode;
@@ -22,8 +24,24 @@ public final class HttpAccess implements AutoCloseable {
     /// @throws IOException if an address is taken, or is none of this machine; then neither is served
     public HttpAccess(HttpSettings settings, Content content, BlockStore store, Pins pins, Exchange exchange, Host host)
             throws IOException {
+        this(settings, content, store, pins, exchange, host, Extensions.NONE);
+    }
+
+    /// The same with names and further commands.
+    public HttpAccess(
+            HttpSettings settings,
+            Content content,
+            BlockStore store,
+            Pins pins,
+            Exchange exchange,
+            Host host,
+            Extensions extensions)
+            throws IOException {
+        var names = new Names(extensions.keys(), NameResolver.NONE);
         var web = new Gateway(store, exchange, settings.content());
-        var rpc = new Rpc(new RpcNode(content, store, pins, host, settings.agent(), settings.patience()));
+        var rpc = new Rpc(
+                new RpcNode(content, store, pins, host, names, settings.agent(), settings.patience()),
+                extensions.endpoints());
         gateway = start("ipfs-gateway", settings.gateway(), settings, web);
         try {
             api = start("ipfs-api", settings.api(), settings, rpc);

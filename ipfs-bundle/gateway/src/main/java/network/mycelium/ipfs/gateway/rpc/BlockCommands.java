@@ -21,7 +21,7 @@ record BlockCommands(RpcNode node) {
     private Block find(Call call) throws IOException {
         try (Reading reading = node.content().read(call.patience())) {
             return reading.blocks()
-                    .get(reading.resolve(Call.path(call.argument())).cid());
+                    .get(reading.resolve(call.path(call.argument())).cid());
         }
     }
 
@@ -76,7 +76,7 @@ record BlockCommands(RpcNode node) {
         boolean force = call.options().flag("force", false);
         boolean quiet = call.options().flag("quiet", false);
         for (String argument : call.someArguments()) {
-            Cid cid = Call.path(argument).root();
+            Cid cid = call.path(argument).root();
             try {
                 if (!node.store().remove(cid) && !force) {
                     call.emit("Hash", call.text(cid), "Error", "it is not here");

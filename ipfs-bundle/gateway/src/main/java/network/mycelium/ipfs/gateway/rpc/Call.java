@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.ipfs.content.ContentPath;
+import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.core.ipld.DagJson;
 import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
@@ -20,7 +21,7 @@ import network.mycelium.support.http.HttpRequest;
 import network.mycelium.support.http.Query;
 
 /// One command that somebody gave, and its answer: any number of values, or one stream of bytes. For one thread.
-final class Call {
+public final class Call {
     /// Arguments may come as a file with one on each line.
     private static final int MAX_ARGUMENTS = 1 << 20;
     /// Values that follow each other faster are sent together.
@@ -29,13 +30,15 @@ final class Call {
     private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(h|ms|m|s|us|µs|ns)");
 
     private final HttpRequest request;
+    private final Names names;
     private final Duration patience;
     private final Optional<Multibase> base;
     private Optional<OutputStream> out = Optional.empty();
     private long flushed;
     private Optional<List<String>> arguments = Optional.empty();
 
-    Call(HttpRequest request, Duration patience) throws HttpException {
+    Call(HttpRequest request, Names names, Duration patience) throws HttpException {
+        this.names = names;
         this.request = request;
         this.patience = patience(request.query(), patience);
         this.base = base(request.query());
@@ -90,16 +93,18 @@ final class Call {
                 });
     }
 
-    Query options() {
+    /// By their long names.
+    public Query options() {
         return request.query();
     }
 
-    Duration patience() {
+    /// The timeout for a block or a name; zero for a request that is offline.
+    public Duration patience() {
         return patience;
     }
 
     /// What the command is about. If none is in the URL, they come as a file.
-    List<String> arguments() throws IOException {
+    public List<String> arguments() throws IOException {
         if (arguments.isEmpty()) {
             arguments = Optional.of(readArguments());
         }
@@ -126,7 +131,7 @@ final class Call {
     }
 
     /// The same for a command that needs at least one.
-    List<String> someArguments() throws IOException {
+    public List<String> someArguments() throws IOException {
         List<String> given = arguments();
         if (given.isEmpty()) {
             throw new HttpException(400, "an argument is required: a CID or a path");
@@ -134,28 +139,32 @@ final class Call {
         return given;
     }
 
-    String argument() throws IOException {
+    /// The first argument, which is required.
+    public String argument() throws IOException {
         return someArguments().getFirst();
     }
 
-    /// @throws HttpException if it is none, or begins with a name that changes
-    static ContentPath path(String text) throws HttpException {
-        if (text.startsWith("/ipns/")) {
-            throw new HttpException(500, "names that change (/ipns) are not known to this node; give a CID");
-        }
+    /// Resolves keys and domains.
+    public Names names() {
+        return names;
+    }
+
+    /// Reads a path, and resolves the name at its start if it has one.
+    public ContentPath path(String text) throws IOException {
         try {
-            return ContentPath.parse(text);
+            return names.path(text, patience);
         } catch (IllegalArgumentException e) {
             throw new HttpException(500, "invalid path %s: %s".formatted(text, e.getMessage()));
         }
     }
 
-    Multipart files() throws HttpException {
+    /// The files in the body of the request.
+    public Multipart files() throws HttpException {
         return new Multipart(request.header("Content-Type").orElse(""), request.body());
     }
 
     /// A CID in the base that was asked for.
-    String text(Cid cid) {
+    public String text(Cid cid) {
         if (base.isEmpty()) {
             return cid.toString();
         }
@@ -167,7 +176,7 @@ final class Call {
     }
 
     /// Answers with one value more.
-    void emit(Ipld value) throws IOException {
+    public void emit(Ipld value) throws IOException {
         boolean isFirst = out.isEmpty();
         if (isFirst) {
             request.set("X-Chunked-Output", "1").set("Content-Type", "application/json");
@@ -183,7 +192,8 @@ final class Call {
         }
     }
 
-    void emit(Object... fields) throws IOException {
+    /// The same for names and values in turn, as [Json#of] takes them.
+    public void emit(Object... fields) throws IOException {
         emit(Json.of(fields));
     }
 
@@ -195,7 +205,7 @@ final class Call {
     /// Answers with bytes.
     ///
     /// @param length of what is in them, for who shows progress; negative if it is not known
-    OutputStream stream(String type, long length) throws IOException {
+    public OutputStream stream(String type, long length) throws IOException {
         request.set("X-Stream-Output", "1").set("Content-Type", type);
         if (length >= 0) {
             request.set("X-Content-Length", Long.toString(length));

@@ -39,7 +39,7 @@ record DagCommands(RpcNode node) {
     private void get(Call call) throws IOException {
         String codec = call.options().text("output-codec").orElse("dag-json");
         try (Reading reading = node.content().read(call.patience())) {
-            Ipld value = reading.value(reading.resolve(Call.path(call.argument())));
+            Ipld value = reading.value(reading.resolve(call.path(call.argument())));
             byte[] bytes = switch (codec) {
                 case "dag-json", "json" -> DagJson.encode(value);
                 case "dag-cbor", "cbor" -> DagCbor.encode(value);
@@ -95,7 +95,7 @@ record DagCommands(RpcNode node) {
 
     private void resolve(Call call) throws IOException {
         try (Reading reading = node.content().read(call.patience())) {
-            ResolvedPath place = reading.resolve(Call.path(call.argument()));
+            ResolvedPath place = reading.resolve(call.path(call.argument()));
             call.emit("Cid", new Ipld.Link(place.cid()), "RemPath", String.join("/", place.within()));
         }
     }
@@ -135,7 +135,7 @@ record DagCommands(RpcNode node) {
 
     private void export(Call call) throws IOException {
         try (Reading reading = node.content().read(call.patience())) {
-            Cid root = reading.find(Call.path(call.argument()));
+            Cid root = reading.find(call.path(call.argument()));
             reading.blocks().get(root);
             OutputStream out = new BufferedOutputStream(call.stream("application/vnd.ipld.car", -1), 32 << 10);
             reading.writeCar(List.of(root), out);
@@ -150,7 +150,7 @@ record DagCommands(RpcNode node) {
         try (Reading reading = node.content().read(call.patience())) {
             var together = new DagWalk(reading.blocks(), block -> count(all, block), false);
             for (String argument : call.someArguments()) {
-                Cid root = reading.find(Call.path(argument));
+                Cid root = reading.find(call.path(argument));
                 long[] own = new long[2];
                 new DagWalk(reading.blocks(), block -> count(own, block), false).walk(root, DagWalk.Scope.ALL);
                 together.walk(root, DagWalk.Scope.ALL);

@@ -45,7 +45,7 @@ record FileCommands(Content content) {
             List<Part> parts = new ArrayList<>();
             long length = 0;
             for (String argument : call.someArguments()) {
-                Stat stat = reading.stat(reading.find(Call.path(argument)));
+                Stat stat = reading.stat(reading.find(call.path(argument)));
                 if (stat.isDirectory()) {
                     throw new IOException("this dag node is a directory");
                 }
@@ -67,7 +67,7 @@ record FileCommands(Content content) {
     }
 
     private void get(Call call) throws IOException {
-        ContentPath path = Call.path(call.argument());
+        ContentPath path = call.path(call.argument());
         boolean compress = call.options().flag("compress", false);
         int level = (int) call.options().number("compression-level").orElse(Deflater.DEFAULT_COMPRESSION);
         if (level != Deflater.DEFAULT_COMPRESSION && (level < 1 || level > 9)) {
@@ -116,7 +116,7 @@ record FileCommands(Content content) {
         List<Object> objects = new ArrayList<>();
         try (Reading reading = content.read(call.patience())) {
             for (String argument : call.someArguments()) {
-                Cid cid = reading.find(Call.path(argument));
+                Cid cid = reading.find(call.path(argument));
                 List<Item> items = items(reading, cid);
                 List<Object> links = new ArrayList<>();
                 for (Item item : items) {
@@ -180,7 +180,7 @@ record FileCommands(Content content) {
 
     private void resolve(Call call) throws IOException {
         try (Reading reading = content.read(call.patience())) {
-            ResolvedPath place = reading.resolve(Call.path(call.argument()));
+            ResolvedPath place = reading.resolve(call.path(call.argument()));
             String rest = place.within().isEmpty() ? "" : "/" + String.join("/", place.within());
             call.emit("Path", "/ipfs/" + call.text(place.cid()) + rest);
         }

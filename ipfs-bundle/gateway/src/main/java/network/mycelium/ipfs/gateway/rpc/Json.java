@@ -7,11 +7,11 @@ import java.util.Map;
 import network.mycelium.ipfs.core.ipld.Ipld;
 
 /// Values of answers.
-final class Json {
+public final class Json {
     private Json() {}
 
     /// @param fields names and values in turn: text, whole numbers, truth, lists of text, or what is a value already
-    static Ipld of(Object... fields) {
+    public static Ipld of(Object... fields) {
         Map<String, Ipld> values = new LinkedHashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
             values.put((String) fields[i], value(fields[i + 1]));

@@ -42,7 +42,7 @@ public final class Multipart {
 
     /// @param contentType of the request
     /// @throws HttpException 400 if it is no `multipart`
-    public Multipart(String contentType, InputStream in) throws HttpException {
+    Multipart(String contentType, InputStream in) throws HttpException {
         Matcher boundary = BOUNDARY.matcher(contentType);
         if (!contentType.toLowerCase(Locale.ROOT).startsWith("multipart/") || !boundary.find()) {
             throw new HttpException(400, "Files come as multipart/form-data, with a boundary");

@@ -32,7 +32,7 @@ record PinCommands(RpcNode node) {
         List<Cid> roots = new ArrayList<>();
         try (Reading reading = node.content().read(call.patience())) {
             for (String argument : call.someArguments()) {
-                roots.add(reading.find(Call.path(argument)));
+                roots.add(reading.find(call.path(argument)));
             }
         }
         return roots;

@@ -38,7 +38,7 @@ record RefsCommand(Content content) implements Command {
         try (Reading reading = content.read(call.patience())) {
             for (String argument : call.someArguments()) {
                 Deque<Iterator<Edge>> way = new ArrayDeque<>();
-                way.push(edges(reading, reading.blocks().get(reading.find(Call.path(argument)))));
+                way.push(edges(reading, reading.blocks().get(reading.find(call.path(argument)))));
                 while (!way.isEmpty()) {
                     if (!way.peek().hasNext()) {
                         way.pop();

@@ -23,7 +23,7 @@ public final class Rpc implements WebServer.Handler {
     private final RpcNode node;
     private final Map<String, Command> commands = new HashMap<>();
 
-    public Rpc(RpcNode node) {
+    public Rpc(RpcNode node, List<Endpoint> further) {
         this.node = node;
         commands.put("add", new AddCommand(node.content()));
         commands.put("refs", new RefsCommand(node.content()));
@@ -32,6 +32,7 @@ public final class Rpc implements WebServer.Handler {
         commands.putAll(new DagCommands(node).all());
         commands.putAll(new PinCommands(node).all());
         commands.putAll(new NodeCommands(node).all());
+        further.forEach(endpoint -> commands.put(endpoint.path(), endpoint.command()));
     }
 
     @Override
@@ -81,7 +82,7 @@ public final class Rpc implements WebServer.Handler {
     }
 
     private void run(HttpRequest request, Command command) throws IOException {
-        var call = new Call(request, node.patience());
+        var call = new Call(request, node.names(), node.patience());
         try {
             command.run(call);
             call.finish();
