@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param config by name; everybody in the network may read it
 /// @param secrets by name; only nodes that run this deployment can read them
 /// @param restart whether a program that ended begins again
+/// @param job empty for a service. The replicas of a job are the containers that a run uses at once
 /// @param machine empty for containers
 /// @param labels for people and programs; nothing follows from them
 public record Deployment(
@@ -41,6 +42,8 @@ public record Deployment(
         List<Given> secrets,
         Optional<Health> health,
         Restart restart,
+        Optional<Job> job,
+        List<Dependency> dependsOn,
         Placement placement,
         Update update,
         Endpoint endpoint,

@@ -16,6 +16,7 @@ import network.mycelium.containers.core.Endpoint;
 import network.mycelium.containers.core.Endpoint.Balance;
 import network.mycelium.containers.core.Endpoint.Failover;
 import network.mycelium.containers.core.Endpoint.Selection;
+import network.mycelium.containers.core.Job;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.core.Placement.Preference;
@@ -71,7 +72,11 @@ final class DeploymentReader {
                 volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
         Optional<Machine> machine = MachineReader.read(fields);
         boolean singleton = fields.truth("singleton", false) || writes || machine.isPresent();
-        int replicas = replicas(fields);
+        Optional<Job> job = JobReader.job(fields);
+        if (job.isPresent() && machine.isPresent()) {
+            throw fields.fault("job", "a VM cannot be a job");
+        }
+        int replicas = replicas(fields) * job.map(Job::width).orElse(1);
         if (singleton && replicas != 1 && replicas != 0) {
             throw fields.fault(
                     "replicas",
@@ -100,7 +105,9 @@ final class DeploymentReader {
                 FileReader.given(fields, "config", "/run/config/"),
                 FileReader.given(fields, "secrets", "/run/secrets/"),
                 driver.isBuiltIn() ? HealthReader.read(fields, ports, machine.isPresent()) : Optional.empty(),
-                fields.choice("restart", Restart.ALWAYS),
+                fields.choice("restart", job.isPresent() ? Restart.NEVER : Restart.ALWAYS),
+                job,
+                JobReader.dependencies(fields, name, namespace),
                 placement(fields.object("placement")),
                 update(fields.object("update")),
                 endpoint(fields.object("endpoint"), ports),
