@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import network.mycelium.node.command.Access;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -47,7 +48,18 @@ public interface Shell {
     ///     peer id, an order's number, a token's
     /// @param access which commands it may give
     /// @param directory the caller's working directory on this machine: relative paths in commands start there
-    record User(String name, String key, Access access, Origin origin, Path directory) {
+    /// @param environment the caller's environment variables; empty if it sent none
+    record User(
+            String name, String key, Access access, Origin origin, Path directory, Map<String, String> environment) {
+        public User {
+            environment = Map.copyOf(environment);
+        }
+
+        /// A caller that sent no environment variables.
+        public User(String name, String key, Access access, Origin origin, Path directory) {
+            this(name, key, access, origin, directory, Map.of());
+        }
+
         /// A caller without a working directory on this machine: relative paths start in the node's.
         public User(String name, String key, Access access, Origin origin) {
             this(name, key, access, origin, Path.of("").toAbsolutePath());

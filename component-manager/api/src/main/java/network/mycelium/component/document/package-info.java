@@ -1,6 +1,6 @@
 /// Reads the YAML and JSON files that operators write.
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 package network.mycelium.component.document;
 
 import org.osgi.annotation.bundle.Export;

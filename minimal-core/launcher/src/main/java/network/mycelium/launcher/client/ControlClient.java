@@ -40,9 +40,11 @@ import network.mycelium.launcher.cli.LaunchException;
 ///
 /// Before its request the client writes -2 and its working directory as a word, and the node confirms with one byte.
 /// A node of an earlier version closes the connection there; the client then connects again and leaves that out.
+/// For commands that read variables, -3 and the client's environment as a request of `NAME=VALUE` follow likewise.
 public final class ControlClient {
     static final int SESSION = -1;
     private static final int DIRECTORY = -2;
+    private static final int ENVIRONMENT = -3;
     static final int INPUT = 4;
     static final int SIZE = 5;
     static final int MAX_FRAME = 1 << 20;
@@ -51,6 +53,9 @@ public final class ControlClient {
 
     /// The command that tells what may stand next on a line.
     private static final String COMPLETION = "words";
+
+    /// Only these commands get the caller's environment, which may contain secrets.
+    private static final Pattern READS_VARIABLES = Pattern.compile("(container:)?(un)?deploy");
 
     private static final List<String> BACKUP = List.of("node", "backup");
 
@@ -130,7 +135,7 @@ public final class ControlClient {
         Duration patience = words.getFirst().equals(COMPLETION) ? Duration.ZERO : NodeFinder.PATIENCE;
         // Closed last of all: whatever happens, the terminal is as it was.
         try (var keys = new Keys();
-                var channel = open(home, patience)) {
+                var channel = readsVariables(words) ? openWithEnvironment(home, patience) : open(home, patience)) {
             var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
             var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
             if (words.equals(List.of("shell"))) {
@@ -181,6 +186,27 @@ public final class ControlClient {
         }
         channel.close();
         return NodeFinder.find(home, patience, () -> connect(home));
+    }
+
+    static boolean readsVariables(List<String> words) {
+        int name = words.size() > 1 && words.getFirst().equals("container") ? 1 : 0;
+        return READS_VARIABLES.matcher(words.get(name)).matches();
+    }
+
+    private static SocketChannel openWithEnvironment(Path home, Duration patience) throws LaunchException, IOException {
+        SocketChannel channel = open(home, patience);
+        try {
+            var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
+            out.writeInt(ENVIRONMENT);
+            send(out, System.getenv().entrySet().stream().map(String::valueOf).toList());
+            if (channel.read(ByteBuffer.allocate(1)) == 1) {
+                return channel;
+            }
+        } catch (IOException e) {
+            System.getLogger(ControlClient.class.getName()).log(Level.DEBUG, "the node refused the environment", e);
+        }
+        channel.close();
+        return open(home, patience);
     }
 
     private static SocketChannel connect(Path home) throws LaunchException {

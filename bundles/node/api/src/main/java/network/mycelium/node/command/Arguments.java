@@ -19,7 +19,8 @@ import network.mycelium.node.command.ValueType.Value;
 import network.mycelium.node.text.TextFile;
 
 /// The arguments and options of one call. Options begin with `--` and take their value as `--name value` or
-/// `--name=value`. Everything after a `--` alone is an argument.
+/// `--name=value`; a declared short alias does so as `-n value` or `-n=value`. Everything after a `--` alone
+/// is an argument.
 ///
 /// A handler reads what [CommandBuilder] declared by name: `text("NAME")`, `number("--limit")`. These methods return
 /// the last value given or else the default, and throw a [UsageException] that names the parameter if there is neither.
@@ -34,6 +35,7 @@ public final class Arguments {
     private final InputStream input;
     private final Path directory;
     private Access access = Access.FULL;
+    private Map<String, String> environment = Map.of();
     private int literalFrom = Integer.MAX_VALUE;
     /// Null for a command without a declaration.
     private Binding binding;
@@ -68,7 +70,7 @@ public final class Arguments {
             String word = String.valueOf(given[i]);
             int equals = word.indexOf('=');
             String name = equals < 0 ? word : word.substring(0, equals);
-            if (arguments.words.size() >= arguments.literalFrom || !word.startsWith("--")) {
+            if (arguments.words.size() >= arguments.literalFrom || !(word.startsWith("--") || valued.contains(name))) {
                 arguments.words.add(word);
             } else if (word.equals("--")) {
                 arguments.literalFrom = arguments.words.size();
@@ -101,7 +103,13 @@ public final class Arguments {
         if (!command.declaration().isDeclared()) {
             return parse(given.toArray(), command.least(), command.most(), flags, command.valued(), input, directory);
         }
-        Arguments arguments = parse(given.toArray(), 0, Integer.MAX_VALUE, flags, command.valued(), input, directory);
+        Set<String> valued = new HashSet<>(command.valued());
+        for (Parameter option : command.declaration().options()) {
+            if (!option.isFlag()) {
+                valued.addAll(option.names());
+            }
+        }
+        Arguments arguments = parse(given.toArray(), 0, Integer.MAX_VALUE, flags, valued, input, directory);
         arguments.bind(command);
         return arguments;
     }
@@ -202,6 +210,20 @@ public final class Arguments {
     /// The caller's access level, for a command whose rights depend on its arguments. Full unless it was set.
     public Access access() {
         return access;
+    }
+
+    /// Sets the caller's environment variables. The shell does so before it runs the command.
+    ///
+    /// @return these arguments
+    public Arguments givenIn(Map<String, String> variables) {
+        environment = Map.copyOf(variables);
+        return this;
+    }
+
+    /// The caller's environment variables, never the node's. The command line sends them with `deploy` and `undeploy`;
+    /// for other callers the map is empty.
+    public Map<String, String> environment() {
+        return environment;
     }
 
     /// Whether the caller gave an option or a declared argument. A default does not count.

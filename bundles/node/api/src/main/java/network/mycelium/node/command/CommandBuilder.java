@@ -91,7 +91,8 @@ public final class CommandBuilder {
     /// Adds an option. A handler may read it by any of its names.
     ///
     /// @param syntax a flag `--force`, an option `--limit N`, a repeated one `--port PORT...`, or one with aliases
-    ///     `--cpus|--processors N`, the preferred name first. A flag may have a short alias: `--follow|-f`.
+    ///     `--cpus|--processors N`, the preferred name first. A short alias is written `--follow|-f`; that of
+    ///     a subcommand's option must be a flag.
     public CommandBuilder option(String syntax, ValueType type, String description) {
         return add(options, option(syntax, type, description, false));
     }
@@ -197,7 +198,7 @@ public final class CommandBuilder {
             for (String each : option.names()) {
                 if (each.startsWith("--")) {
                     (option.isFlag() ? flags : valued).add(each);
-                } else {
+                } else if (option.isFlag()) {
                     // A short flag travels among the arguments.
                     most++;
                 }

@@ -134,6 +134,22 @@ class CommandBuilderTest {
     }
 
     @Test
+    void a_short_alias_takes_its_value_and_is_not_read_within_one() {
+        Command run = Command.named("run", "Run")
+                .argument("[NAME]", "Name")
+                .option("--env|-e VARIABLE...", "Variable")
+                .option("--command ARG...", "Command")
+                .runs(_ -> "");
+
+        Arguments given = parse(run, "-e A=1 web --env B=2 -e=C=3 --command -e");
+
+        assertThat(given.all("--env")).containsExactly("A=1", "B=2", "C=3");
+        assertThat(given.all("--command")).containsExactly("-e");
+        assertThat(given.text("NAME")).isEqualTo("web");
+        assertThatThrownBy(() -> parse(run, "web -e")).hasMessage("Option -e requires a value.");
+    }
+
+    @Test
     void usage_counts_and_locality_are_derived() {
         assertThat(PIN.usage()).isEqualTo("add SOURCE... NAME --key KEY [--force] | ls [--force]");
         assertThat(PIN.local()).isTrue();

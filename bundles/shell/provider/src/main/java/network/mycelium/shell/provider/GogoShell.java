@@ -114,7 +114,7 @@ public final class GogoShell implements Shell {
     /// may show.
     private static void checkFiles(Called called, User user) {
         called.arguments().stream()
-                .filter(word -> !user.local() && word.startsWith("--"))
+                .filter(word -> !user.local() && word.matches("(?s)--.*|-\\w(=.*)?"))
                 .map(word -> word.split("=", 2)[0])
                 .filter(called.command()::takesFile)
                 .findFirst()
@@ -337,6 +337,11 @@ public final class GogoShell implements Shell {
         @Override
         public Access access() {
             return user.access();
+        }
+
+        @Override
+        public Map<String, String> environment() {
+            return user.environment();
         }
 
         @Override

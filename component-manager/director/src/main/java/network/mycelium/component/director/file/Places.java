@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.support.json.FieldPaths;
 
 /// The line of each value of an apply file by its path, such as `directives.weather.on` or `ports[0]`, and the text of
@@ -18,7 +19,30 @@ final class Places {
 
     private final Map<String, Integer> lines = new HashMap<>();
     private final Map<String, String> literals = new HashMap<>();
+    private final Map<String, String> tags = new HashMap<>();
+    private final boolean verbatim;
     private long used;
+
+    Places() {
+        this(false);
+    }
+
+    /// @param verbatim whether the reader leaves plain scalars and tags to its caller
+    Places(boolean verbatim) {
+        this.verbatim = verbatim;
+    }
+
+    boolean isVerbatim() {
+        return verbatim;
+    }
+
+    void tag(String path, String tag) {
+        tags.put(path, tag);
+    }
+
+    Optional<String> tag(String path) {
+        return Optional.ofNullable(tags.get(path));
+    }
 
     /// @param size of the value in characters
     /// @throws IllegalArgumentException if the file has too many values

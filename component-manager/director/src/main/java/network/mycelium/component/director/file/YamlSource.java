@@ -41,6 +41,14 @@ final class YamlSource {
     /// A blank line, or a line without its indentation.
     private static final Pattern AFTER_INDENT = Pattern.compile("(?md)^[ \\t]++$|[^ \\t\\n].*+");
 
+    /// A scalar without quotes, if the places are verbatim.
+    record Plain(String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
     private record Anchored(String path, Object value) {}
 
     private final Parser parser;
@@ -62,7 +70,7 @@ final class YamlSource {
     /// @throws IllegalArgumentException with the line, if the text is invalid
     static Object read(String text, Places places) {
         try {
-            return new YamlSource(withoutSeparatingTabs(text), places).document();
+            return new YamlSource(withoutSeparatingTabs(text, places.isVerbatim()), places).document();
         } catch (MarkedYamlEngineException e) {
             // Its own message quotes the line, which may have a secret.
             String where = e.getProblemMark()
@@ -86,7 +94,7 @@ final class YamlSource {
 
     /// YAML allows tabs between tokens and at the end of a line, but the library refuses most of them. They become
     /// spaces here. A first pass finds the scalars, whose tabs are content.
-    private static String withoutSeparatingTabs(String text) {
+    private static String withoutSeparatingTabs(String text, boolean verbatim) {
         String spaced = text.indexOf('\t') < 0
                 ? text
                 : AFTER_INDENT
@@ -95,7 +103,7 @@ final class YamlSource {
         if (spaced.equals(text)) {
             return text;
         }
-        var first = new YamlSource(spaced, new Places());
+        var first = new YamlSource(spaced, new Places(verbatim));
         first.document();
         var result = new StringBuilder(spaced);
         for (int at = 0, index = 0; at < text.length(); at = text.offsetByCodePoints(at, 1), index++) {
@@ -152,9 +160,12 @@ final class YamlSource {
         inScalars.set(
                 event.getStartMark().orElseThrow().getIndex(),
                 event.getEndMark().orElseThrow().getIndex());
-        refuseTag(event, path, event.getTag().filter(tag -> !tag.equals(STRING_TAG)));
+        tagged(event, path, event.getTag().filter(tag -> !tag.equals(STRING_TAG)));
         if (!event.isPlain() || event.getTag().isPresent()) {
             return text;
+        }
+        if (places.isVerbatim()) {
+            return new Plain(text);
         }
         if (FRACTION.matcher(text).matches()) {
             places.literal(path, text);
@@ -167,15 +178,17 @@ final class YamlSource {
         };
     }
 
-    private static void refuseTag(Event event, String path, Optional<String> tag) {
-        if (tag.isPresent()) {
+    private void tagged(Event event, String path, Optional<String> tag) {
+        if (tag.isPresent() && places.isVerbatim()) {
+            places.tag(path, tag.get());
+        } else if (tag.isPresent()) {
             throw invalid(
                     event, path, "the tag %s is not supported; remove it or quote the value".formatted(tag.get()));
         }
     }
 
     private Object collection(CollectionStartEvent start, String path, int depth) {
-        refuseTag(start, path, start.getTag());
+        tagged(start, path, start.getTag());
         if (start instanceof MappingStartEvent) {
             return mapping(path, depth);
         }
@@ -221,7 +234,8 @@ final class YamlSource {
     }
 
     private Object copy(Object value, String from, String to, int depth) {
-        enter(to, places.line(from), value instanceof String text ? text : "", depth);
+        enter(to, places.line(from), value instanceof String || value instanceof Plain ? value.toString() : "", depth);
+        places.tag(from).ifPresent(tag -> places.tag(to, tag));
         switch (value) {
             case Map<?, ?> map -> {
                 Map<String, Object> fields = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.component.document.DocumentReader;
+import network.mycelium.component.document.SourceNode;
 import org.junit.jupiter.api.Test;
 
 class FileDocumentReaderTest {
@@ -18,6 +19,19 @@ class FileDocumentReaderTest {
                 .isEqualTo(expected);
         assertThat(reader.read("web.json", "// A site\n{\"name\": \"web\", \"ports\": [80, \"53/udp\",],}"))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void a_tree_has_lines_tags_and_scalars_as_written() {
+        SourceNode tree = new FileDocumentReader().tree("a.yaml", "a: &a !reset 0644\nb: '1.10'\nc: *a\n");
+
+        assertThat(tree.value())
+                .isEqualTo(Map.of(
+                        "a", new SourceNode(1, "!reset", false, "0644"),
+                        "b", new SourceNode(2, "", false, "1.10"),
+                        "c", new SourceNode(3, "!reset", false, "0644")));
+        assertThat(new FileDocumentReader().tree("a.yaml", "- 0644").value())
+                .isEqualTo(List.of(new SourceNode(1, "", true, "0644")));
     }
 
     @Test

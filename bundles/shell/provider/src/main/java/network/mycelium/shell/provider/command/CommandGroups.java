@@ -258,7 +258,8 @@ public final class CommandGroups {
         }
         Arguments arguments = Arguments.parse(
                 command, given, process == null ? session.getKeyboard() : process.in(), session.currentDir());
-        Object result = group.run(command.name(), arguments.givenWith(ScriptSession.access(session)), out);
+        arguments.givenWith(ScriptSession.access(session)).givenIn(ScriptSession.environment(session));
+        Object result = group.run(command.name(), arguments, out);
         if (result != null && arguments.has("--json")) {
             Pieces.write(out, result);
         } else if (result != null && !result.toString().isEmpty()) {

@@ -22,7 +22,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import network.mycelium.node.command.Access;
 import network.mycelium.shell.Shell;
@@ -46,6 +48,8 @@ public final class ControlSocket {
     private static final int SESSION = -1;
     /// Before the request: the client's working directory follows.
     private static final int DIRECTORY = -2;
+    /// After the directory: the client's environment variables follow, as a request of `NAME=VALUE`.
+    private static final int ENVIRONMENT = -3;
 
     private static final int OUTPUT = 1;
     private static final int ERROR = 2;
@@ -121,9 +125,23 @@ public final class ControlSocket {
                 answer.writeByte(0);
                 count = in.readInt();
             }
+            Map<String, String> environment = new HashMap<>();
+            if (count == ENVIRONMENT) {
+                for (String variable : words(in, in.readInt())) {
+                    String[] parts = variable.split("=", 2);
+                    environment.put(parts[0], parts.length < 2 ? "" : parts[1]);
+                }
+                answer.writeByte(0);
+                count = in.readInt();
+            }
             // A user who can open the socket owns the node.
             var owner = new Shell.User(
-                    "operator", System.getProperty("user.name"), Access.FULL, Shell.Origin.CONTROL_SOCKET, directory);
+                    "operator",
+                    System.getProperty("user.name"),
+                    Access.FULL,
+                    Shell.Origin.CONTROL_SOCKET,
+                    directory,
+                    environment);
             int exit = count == SESSION ? interact(in, answer, owner) : execute(words(in, count), in, answer, owner);
             synchronized (answer) {
                 answer.writeByte(EXIT);

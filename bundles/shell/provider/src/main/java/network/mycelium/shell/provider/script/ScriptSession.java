@@ -32,6 +32,9 @@ public final class ScriptSession implements AutoCloseable {
         /// The access level of the session's user.
         Access access();
 
+        /// The environment variables of the session's user.
+        Map<String, String> environment();
+
         boolean isCommand(String scope, String name);
 
         /// Runs one of the node's own commands with the checks and the audit record of a direct call.
@@ -86,6 +89,11 @@ public final class ScriptSession implements AutoCloseable {
     /// The access level of a session's user. A session that another bundle made is as trusted as that bundle.
     public static Access access(CommandSession session) {
         return session.get(SELF) instanceof ScriptSession self ? self.host.access() : Access.FULL;
+    }
+
+    /// The environment variables of a session's user.
+    public static Map<String, String> environment(CommandSession session) {
+        return session.get(SELF) instanceof ScriptSession self ? self.host.environment() : Map.of();
     }
 
     static void changeDirectory(CommandSession session, Path directory) {

@@ -50,12 +50,14 @@ class ControlSocketTest {
                         (name, a, out) -> switch (name) {
                             case "echo" -> String.join(",", a.words());
                             case "read" -> "got " + a.firstLineOf("-");
+                            case "variables" -> a.environment();
                             case "take" -> take(a);
                             default -> waits();
                         },
                         List.of(
                                 Command.of("echo", "", "", 0, 100),
                                 Command.of("read", "", "", 0, 0),
+                                Command.of("variables", "", "", 0, 0),
                                 Command.of("take", "", "", 0, 2),
                                 Command.of("wait", "", "", 0, 0)))
                 .allow(Access.READ_ONLY, "echo")
@@ -172,6 +174,19 @@ class ControlSocketTest {
         }
         try (var client = new Client().say("nothing")) {
             assertThat(client.until("exit 64")).contains("There is no command nothing");
+        }
+    }
+
+    @Test
+    void a_command_sees_the_variables_of_its_caller_and_never_those_of_the_node() throws Exception {
+        try (var client = new Client()) {
+            client.out.writeInt(-3);
+            client.say("TAG=a=b");
+            assertThat(client.in.read()).isZero();
+            assertThat(client.say("test", "variables").until("exit 0")).isEqualTo("{TAG=a=b}\nexit 0");
+        }
+        try (var client = new Client().say("test", "variables")) {
+            assertThat(client.until("exit 0")).isEqualTo("{}\nexit 0");
         }
     }
 
