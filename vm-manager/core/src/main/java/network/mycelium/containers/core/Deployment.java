@@ -47,6 +47,7 @@ public record Deployment(
         Placement placement,
         Update update,
         Endpoint endpoint,
+        Discovery discovery,
         Access access,
         Security security,
         Optional<Machine> machine,

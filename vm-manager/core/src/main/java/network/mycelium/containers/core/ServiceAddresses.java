@@ -1,7 +1,11 @@
 package network.mycelium.containers.core;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Addresses of services. Each has a block of [#BLOCK]: the first is that of the service, those after it are of its
 /// replicas, by their numbers.
@@ -9,7 +13,7 @@ import java.util.Optional;
 /// @param first of the range, as a number
 /// @param blocks how many there are; the first is nobody's, for networks have a meaning for its addresses
 public record ServiceAddresses(int first, int blocks) {
-    /// Replicas beyond the fifteenth have no address of their own.
+    /// Replicas beyond the fifteenth have their addresses in further blocks.
     public static final int BLOCK = 16;
 
     /// @param range as `10.96.0.0/16`; at least a /24
@@ -47,6 +51,32 @@ public record ServiceAddresses(int first, int blocks) {
         return service.isEmpty() || replica < 1 || replica >= BLOCK
                 ? Optional.empty()
                 : Optional.of(text(number(service) + replica));
+    }
+
+    /// @param replica from 1
+    /// @return empty if it has none of its own
+    public static Optional<String> ofReplica(Deployment deployment, int replica) {
+        List<String> further = deployment.discovery().addressBlocks();
+        if (replica < BLOCK) {
+            return ofReplica(deployment.address(), replica);
+        }
+        return replica / BLOCK > further.size()
+                ? Optional.empty()
+                : Optional.of(text(number(further.get(replica / BLOCK - 1)) + replica % BLOCK));
+    }
+
+    /// The further blocks for a number of replicas. Those that it has stay, so no replica's address changes.
+    ///
+    /// @param taken the blocks of all services, its own included
+    /// @throws IllegalStateException if all are taken
+    public List<String> grown(String key, List<String> present, int replicas, Collection<String> taken) {
+        List<String> further = new ArrayList<>(present);
+        Set<String> used = new HashSet<>(taken);
+        while (further.size() < replicas / BLOCK) {
+            further.add(choose(key, used));
+            used.add(further.getLast());
+        }
+        return further;
     }
 
     private static int number(String address) {

@@ -39,10 +39,10 @@ final class DeploymentReader {
     static final Pattern SIGNAL = Pattern.compile("(SIG)?[A-Z0-9+]{2,10}|\\d{1,2}");
 
     private static final int USUAL_PROCESSES = 1024;
-    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+    static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Pattern UID = Pattern.compile("[0-9a-f]{8}");
     private static final Pattern IMAGE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@+-]{0,511}");
-    private static final Pattern ADDRESS = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
+    static final Pattern ADDRESS = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
     private static final Pattern SERVICE = Pattern.compile("[a-z0-9-]{1,63}\\.[a-z0-9-]{1,63}");
     private static final Pattern CAPABILITY = Pattern.compile("CAP_[A-Z_]{1,32}");
     private static final Pattern DEVICE = Pattern.compile("gpu(:\\d{1,3})?|/dev/[A-Za-z0-9][A-Za-z0-9/_-]{0,99}");
@@ -111,6 +111,7 @@ final class DeploymentReader {
                 placement(fields.object("placement")),
                 update(fields.object("update")),
                 endpoint(fields.object("endpoint"), ports),
+                DiscoveryReader.read(fields, ports),
                 access(fields.object("access")),
                 security(fields.object("security")),
                 machine,
@@ -249,7 +250,10 @@ final class DeploymentReader {
                         "services", Fields.shown(service) + " is not a service: expected NAME or NAME.NAMESPACE");
             }
         }
-        var access = new Access(services, fields.texts("nodes", MOST_ITEMS), fields.truth("machines", true));
+        List<String> namespaces = fields.texts("namespaces", MOST_ITEMS);
+        DiscoveryReader.check(fields, "namespaces", namespaces, LABEL, "a namespace");
+        var access =
+                new Access(services, fields.texts("nodes", MOST_ITEMS), fields.truth("machines", true), namespaces);
         fields.done();
         return access;
     }

@@ -30,7 +30,7 @@ public final class Document {
     private final List<String> unknown;
 
     private Document(Map<String, Object> fields) {
-        this.fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
+        this.fields = Collections.unmodifiableMap(DiscoveryReader.completed(fields));
         List<String> unasked = new ArrayList<>();
         deployment = DeploymentReader.read(Fields.of(this.fields, unasked));
         unknown = List.copyOf(unasked);

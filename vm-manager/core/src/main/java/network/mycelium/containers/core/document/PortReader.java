@@ -1,10 +1,9 @@
 package network.mycelium.containers.core.document;
 
+import java.net.InetAddress;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.Port;
@@ -25,13 +24,25 @@ final class PortReader {
                 "a port, such as 80, 80:8080 or 53/udp",
                 PortReader::brief,
                 PortReader::port);
-        Set<String> seen = new HashSet<>();
-        for (Port port : ports) {
-            if (!seen.add(port.port() + "/" + port.protocol()) || !port.name().isEmpty() && !seen.add(port.name())) {
-                throw fields.fault("ports", "port %d, or its name, is listed twice".formatted(port.port()));
+        for (int i = 0; i < ports.size(); i++) {
+            Port port = ports.get(i);
+            for (Port other : ports.subList(0, i)) {
+                if (isRepeated(port, other)) {
+                    throw fields.fault("ports", "port %d, or its name, is listed twice".formatted(port.port()));
+                }
+                if (port.conflictsWith(other)) {
+                    throw fields.fault("ports", "%s is published twice".formatted(port.publication()));
+                }
             }
         }
         return ports;
+    }
+
+    /// A port may be listed again to publish it elsewhere too.
+    private static boolean isRepeated(Port port, Port other) {
+        boolean publishedAgain = port.isPublished() && other.isPublished() && port.target() == other.target();
+        return port.port() == other.port() && port.protocol() == other.protocol() && !publishedAgain
+                || !port.name().isEmpty() && port.name().equals(other.name());
     }
 
     private static Map<String, Object> brief(Object item) {
@@ -58,6 +69,32 @@ final class PortReader {
                 fields.text("name", "", NAME, "a port name: up to 15 lowercase letters, digits and hyphens"),
                 port,
                 fields.number("target", port, 1, 0xffff),
-                fields.choice("protocol", Protocol.TCP));
+                fields.choice("protocol", Protocol.TCP),
+                fields.number("published", 0, 1, 0xffff),
+                publishedAddress(fields));
+    }
+
+    /// Empty for all addresses.
+    private static String publishedAddress(Fields fields) {
+        String text = fields.text("publishedAddress", "");
+        if (text.isEmpty()) {
+            return text;
+        }
+        if (!fields.has("published")) {
+            throw fields.fault("publishedAddress", "this requires the field published");
+        }
+        try {
+            InetAddress address = InetAddress.ofLiteral(text);
+            if (text.contains(":") || address.getHostAddress().equals(text)) {
+                return address.isAnyLocalAddress() ? "" : address.getHostAddress();
+            }
+        } catch (IllegalArgumentException e) {
+            throw invalidAddress(fields, text);
+        }
+        throw invalidAddress(fields, text);
+    }
+
+    private static RuntimeException invalidAddress(Fields fields, String text) {
+        return fields.fault("publishedAddress", "\"%s\" is not an IP address".formatted(Fields.shown(text)));
     }
 }
