@@ -1,0 +1,77 @@
+package network.mycelium.containers.provider.namespace;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import network.mycelium.node.command.Json;
+import network.mycelium.node.command.JsonText;
+import network.mycelium.support.json.Fields;
+
+/// The body of a `namespace` statement.
+///
+/// @param limits a resource that is absent has no limit
+/// @param volumeSize the size of each new volume, in bytes
+public record Quota(Map<Resource, Long> limits, long volumeSize) {
+    static final long DEFAULT_VOLUME_SIZE = 1L << 30;
+    static final Quota UNLIMITED = new Quota(Map.of(), DEFAULT_VOLUME_SIZE);
+
+    private static final String VOLUME_SIZE = "volumeSizeBytes";
+
+    /// What a quota limits.
+    public enum Resource {
+        MEMORY("memoryBytes", "memory"),
+        /// In thousandths.
+        CPUS("milliCpus", "CPUs"),
+        REPLICAS("replicas", "replicas"),
+        VOLUMES("volumeBytes", "volumes");
+
+        private final String field;
+        private final String label;
+
+        Resource(String field, String label) {
+            this.field = field;
+            this.label = label;
+        }
+
+        String label() {
+            return label;
+        }
+
+        String show(long amount) {
+            return switch (this) {
+                case MEMORY, VOLUMES -> Math.ceilDiv(amount, 1 << 20) + " MiB";
+                case CPUS -> BigDecimal.valueOf(amount, 3).stripTrailingZeros().toPlainString();
+                case REPLICAS -> Long.toString(amount);
+            };
+        }
+    }
+
+    public Quota {
+        limits = Map.copyOf(limits);
+    }
+
+    /// Ignores fields of later versions.
+    ///
+    /// @throws IllegalArgumentException if the body is malformed
+    static Quota parse(byte[] body) {
+        if (!(JsonText.parse(new String(body, StandardCharsets.UTF_8)) instanceof Map<?, ?> object)) {
+            throw new IllegalArgumentException("expected a JSON object");
+        }
+        Fields fields = Fields.lenient(object);
+        Map<Resource, Long> limits = new HashMap<>();
+        for (Resource resource : Resource.values()) {
+            if (fields.has(resource.field)) {
+                limits.put(resource, fields.whole(resource.field, 0, 0, Long.MAX_VALUE));
+            }
+        }
+        return new Quota(limits, fields.whole(VOLUME_SIZE, DEFAULT_VOLUME_SIZE, 1, 1L << 46));
+    }
+
+    byte[] toBytes() {
+        Map<String, Object> fields = new TreeMap<>(Map.of(VOLUME_SIZE, volumeSize));
+        limits.forEach((resource, limit) -> fields.put(resource.field, limit));
+        return Json.write(fields).getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,2 @@
+/// Tenants: namespaces with a signed statement, their quotas and their restrictions.
+package network.mycelium.containers.provider.namespace;
