@@ -3,6 +3,7 @@ package network.mycelium.containers.provider.namespace;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mycelium.node.command.Json;
@@ -13,9 +14,11 @@ import network.mycelium.support.json.Fields;
 ///
 /// @param limits a resource that is absent has no limit
 /// @param volumeSize the size of each new volume, in bytes
-public record Quota(Map<Resource, Long> limits, long volumeSize) {
+/// @param allowed the other namespaces that may connect to its services
+public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> allowed) {
     static final long DEFAULT_VOLUME_SIZE = 1L << 30;
-    static final Quota UNLIMITED = new Quota(Map.of(), DEFAULT_VOLUME_SIZE);
+    static final int MOST_ALLOWED = 64;
+    static final Quota UNLIMITED = new Quota(Map.of(), DEFAULT_VOLUME_SIZE, List.of());
 
     private static final String VOLUME_SIZE = "volumeSizeBytes";
 
@@ -50,6 +53,7 @@ public record Quota(Map<Resource, Long> limits, long volumeSize) {
 
     public Quota {
         limits = Map.copyOf(limits);
+        allowed = List.copyOf(allowed);
     }
 
     /// Ignores fields of later versions.
@@ -66,11 +70,14 @@ public record Quota(Map<Resource, Long> limits, long volumeSize) {
                 limits.put(resource, fields.whole(resource.field, 0, 0, Long.MAX_VALUE));
             }
         }
-        return new Quota(limits, fields.whole(VOLUME_SIZE, DEFAULT_VOLUME_SIZE, 1, 1L << 46));
+        return new Quota(
+                limits,
+                fields.whole(VOLUME_SIZE, DEFAULT_VOLUME_SIZE, 1, 1L << 46),
+                fields.texts("allowed", MOST_ALLOWED));
     }
 
     byte[] toBytes() {
-        Map<String, Object> fields = new TreeMap<>(Map.of(VOLUME_SIZE, volumeSize));
+        Map<String, Object> fields = new TreeMap<>(Map.of(VOLUME_SIZE, volumeSize, "allowed", allowed));
         limits.forEach((resource, limit) -> fields.put(resource.field, limit));
         return Json.write(fields).getBytes(StandardCharsets.UTF_8);
     }

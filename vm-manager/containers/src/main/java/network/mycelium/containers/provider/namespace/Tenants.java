@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.namespace;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,14 @@ public final class Tenants {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /// For each tenant, the other namespaces that may connect to it.
+    public Map<String, Set<String>> allowed() {
+        return statements.of(KIND).stream()
+                .filter(statement -> statement.body().length > 0)
+                .collect(Collectors.toMap(
+                        Statement::key, statement -> Set.copyOf(read(statement).allowed())));
+    }
+
     /// Empty if the namespace is not a tenant. A malformed statement permits no replicas.
     public Optional<Quota> quota(String namespace) {
         return statements
@@ -48,7 +57,7 @@ public final class Tenants {
             return Quota.parse(statement.body());
         } catch (IllegalArgumentException e) {
             LOG.log(Level.DEBUG, "The namespace {0} is malformed: {1}", statement.key(), e.getMessage());
-            return new Quota(Map.of(Quota.Resource.REPLICAS, 0L), Quota.DEFAULT_VOLUME_SIZE);
+            return new Quota(Map.of(Quota.Resource.REPLICAS, 0L), Quota.DEFAULT_VOLUME_SIZE, List.of());
         }
     }
 
