@@ -3,6 +3,7 @@ package network.mycelium.containers.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What somebody wants to run: one image in a number of containers, which are one service. Made by [Document], which
 /// checks it.
@@ -22,6 +23,7 @@ import java.util.Optional;
 /// @param secrets by name; only nodes that run this deployment can read them
 /// @param restart whether a program that ended begins again
 /// @param job empty for a service. The replicas of a job are the containers that a run uses at once
+/// @param pod init containers, sidecars, probes, and the settings that all containers share
 /// @param machine empty for containers
 /// @param labels for people and programs; nothing follows from them
 public record Deployment(
@@ -50,6 +52,7 @@ public record Deployment(
         Discovery discovery,
         Access access,
         Security security,
+        Pod pod,
         Optional<Machine> machine,
         Driver driver,
         Map<String, String> labels) {
@@ -115,7 +118,7 @@ public record Deployment(
     public List<Object> container() {
         List<Object> parts = List.of(
                 key(), uid, revision, image, program, singleton, resources, volumes, config, secrets, health, restart,
-                security, machine);
+                security, pod, machine);
         // The ID of a container is a hash of this list, so a built-in driver adds nothing to it.
         return driver.isBuiltIn() ? parts : List.of(parts, driver);
     }
@@ -127,6 +130,18 @@ public record Deployment(
             case BLUE_GREEN -> "-%d-r%d".formatted(number, revision);
         };
         return name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end;
+    }
+
+    /// What a node reserves for one replica, with its init containers and sidecars.
+    public Requests requests() {
+        return pod.requests(resources.requests());
+    }
+
+    /// The images of all its containers, the main one first.
+    public List<String> images() {
+        return Stream.concat(Stream.of(image), pod.companions().stream().map(Companion::image))
+                .distinct()
+                .toList();
     }
 
     /// Whether it is a VM with a standby on a second node.

@@ -9,6 +9,7 @@ import java.util.List;
 /// @param path that answers with 200 to 399; for [Kind#HTTP] alone
 /// @param startSeconds failures do not count that long after a start
 /// @param failures that many in a row make it unhealthy
+/// @param otherPorts each proves health as well as `port`; for [Kind#TCP] alone
 public record Health(
         Kind kind,
         List<String> command,
@@ -17,7 +18,8 @@ public record Health(
         double intervalSeconds,
         double timeoutSeconds,
         int startSeconds,
-        int failures) {
+        int failures,
+        List<Integer> otherPorts) {
     public enum Kind {
         COMMAND,
         TCP,

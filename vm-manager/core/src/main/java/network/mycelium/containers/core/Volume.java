@@ -2,7 +2,7 @@ package network.mycelium.containers.core;
 
 /// Files that outlive the image, or must not be in it.
 ///
-/// @param source a path of the node, or the name of a volume; empty for memory
+/// @param source a path of the node, or the name of a volume; a memory volume has a name only to be shared in a pod
 /// @param target where the container sees it
 /// @param encrypted whether only nodes that run the deployment can read what is stored
 public record Volume(Kind kind, String source, String target, boolean readOnly, boolean encrypted) {
@@ -15,5 +15,10 @@ public record Volume(Kind kind, String source, String target, boolean readOnly, 
         NETWORK,
         /// Gone with the container.
         MEMORY
+    }
+
+    /// The same volume at another target.
+    public Volume at(String other) {
+        return new Volume(kind, source, other, readOnly, encrypted);
     }
 }

@@ -219,8 +219,8 @@ public final class DeploymentDirectives {
                 .of(
                         deployment.instance(),
                         new Needs(
-                                deployment.resources().memoryMiB(),
-                                deployment.resources().processors(),
+                                deployment.requests().memoryMiB(),
+                                deployment.requests().processors(),
                                 gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
                         new Spread(placement.spread(), placement.most()),
                         preferences(deployment))

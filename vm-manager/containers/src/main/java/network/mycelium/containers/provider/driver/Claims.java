@@ -20,8 +20,8 @@ record Claims(Resources resources, Fencing fencing) {
     /// @throws UnfitException if there is no room, with both numbers
     void reserve(Deployment deployment, CleanupStack ends) throws UnfitException {
         Map<Resource, Long> amounts = new EnumMap<>(Resource.class);
-        amounts.put(Resource.MEMORY, deployment.resources().memoryMiB() << 20);
-        long thousandths = Math.round(deployment.resources().processors() * 1000);
+        amounts.put(Resource.MEMORY, deployment.requests().memoryMiB() << 20);
+        long thousandths = Math.round(deployment.requests().processors() * 1000);
         if (thousandths > 0) {
             amounts.put(Resource.PROCESSORS, thousandths);
         }

@@ -35,7 +35,8 @@ class ImageHealthTest {
         assertThat(deployed("{\"Test\": [\"CMD-SHELL\", \"exit 1\"], \"Retries\": 0}")
                         .deployment()
                         .health())
-                .contains(new Health(Kind.COMMAND, List.of("/bin/sh", "-c", "exit 1"), 80, "/", 30, 30, 60, 3));
+                .contains(new Health(
+                        Kind.COMMAND, List.of("/bin/sh", "-c", "exit 1"), 80, "/", 30, 30, 60, 3, List.of()));
     }
 
     @Test
@@ -44,7 +45,7 @@ class ImageHealthTest {
                 {"Test": ["CMD", "check", "-q"], "Interval": 5000000000, "Timeout": 1000000,
                  "StartPeriod": 120000000000, "Retries": 7}""");
         assertThat(document.deployment().health())
-                .contains(new Health(Kind.COMMAND, List.of("check", "-q"), 80, "/", 5, 1, 120, 7));
+                .contains(new Health(Kind.COMMAND, List.of("check", "-q"), 80, "/", 5, 1, 120, 7, List.of()));
 
         Document own = document.with("health", Map.of("path", "/ready"));
         assertThat(own.deployment().health().map(Health::kind)).contains(Kind.HTTP);

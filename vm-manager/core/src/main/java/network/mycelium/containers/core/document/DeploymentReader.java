@@ -20,8 +20,8 @@ import network.mycelium.containers.core.Job;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.core.Placement.Preference;
+import network.mycelium.containers.core.Pod;
 import network.mycelium.containers.core.Port;
-import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;
@@ -38,14 +38,12 @@ final class DeploymentReader {
 
     static final Pattern SIGNAL = Pattern.compile("(SIG)?[A-Z0-9+]{2,10}|\\d{1,2}");
 
-    private static final int USUAL_PROCESSES = 1024;
     static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Pattern UID = Pattern.compile("[0-9a-f]{8}");
-    private static final Pattern IMAGE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@+-]{0,511}");
+    static final Pattern IMAGE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@+-]{0,511}");
     static final Pattern ADDRESS = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
     private static final Pattern SERVICE = Pattern.compile("[a-z0-9-]{1,63}\\.[a-z0-9-]{1,63}");
     private static final Pattern CAPABILITY = Pattern.compile("CAP_[A-Z_]{1,32}");
-    private static final Pattern DEVICE = Pattern.compile("gpu(:\\d{1,3})?|/dev/[A-Za-z0-9][A-Za-z0-9/_-]{0,99}");
     private static final String A_LABEL =
             "a DNS label: 1 to 63 lowercase letters, digits and hyphens, with no hyphen at either end";
 
@@ -66,7 +64,10 @@ final class DeploymentReader {
             throw fields.fault("image", "a deployment needs an image, such as nginx:1.27");
         }
         List<Port> ports = PortReader.all(fields);
-        List<Volume> volumes = FileReader.volumes(fields);
+        Fields security = fields.object("security");
+        var podReader = new PodReader(fields);
+        Pod pod = podReader.read(driver, ports, security);
+        List<Volume> volumes = podReader.volumes();
         // Two would write to it at once, or one wait for the other while it moves.
         boolean writes =
                 volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
@@ -100,7 +101,7 @@ final class DeploymentReader {
                 replicas,
                 singleton,
                 fields.choice("class", ServiceClass.USER_APPLICATION),
-                resources(fields.object("resources"), machine.isPresent() ? MachineReader.USUAL_MEMORY : USUAL_MEMORY),
+                ResourcesReader.read(fields.object("resources"), machine.isPresent()),
                 volumes,
                 FileReader.given(fields, "config", "/run/config/"),
                 FileReader.given(fields, "secrets", "/run/secrets/"),
@@ -113,7 +114,8 @@ final class DeploymentReader {
                 endpoint(fields.object("endpoint"), ports),
                 DiscoveryReader.read(fields, ports),
                 access(fields.object("access")),
-                security(fields.object("security")),
+                security(security),
+                pod,
                 machine,
                 driver,
                 fields.pairs("labels", MOST_ITEMS));
@@ -132,7 +134,7 @@ final class DeploymentReader {
                 : fields.number("replicas", 1, 0, MOST_REPLICAS);
     }
 
-    private static Program program(Fields fields) {
+    static Program program(Fields fields) {
         Map<String, String> environment = fields.pairs("environment", 256);
         for (String variable : environment.keySet()) {
             if (variable.isEmpty() || variable.contains("=")) {
@@ -154,22 +156,6 @@ final class DeploymentReader {
                 fields.text("stopSignal", "", SIGNAL, "a signal, such as TERM"),
                 fields.number("stopSeconds", 10, 0, 3600),
                 fields.truth("input", false));
-    }
-
-    private static Resources resources(Fields fields, int usualMemory) {
-        List<String> devices = fields.texts("devices", 16);
-        for (String device : devices) {
-            if (!DEVICE.matcher(device).matches() || device.contains("..")) {
-                throw fields.fault("devices", Fields.shown(device) + " is neither gpu nor a path below /dev");
-            }
-        }
-        var resources = new Resources(
-                fields.whole("memoryMiB", usualMemory, 4, 1L << 30),
-                fields.real("processors", 0, 0, 4096),
-                fields.number("processes", USUAL_PROCESSES, 1, 1 << 22),
-                devices);
-        fields.done();
-        return resources;
     }
 
     private static Placement placement(Fields fields) {

@@ -71,11 +71,10 @@ final class FileReader {
         Kind kind = fields.choice("kind", fields.has("source") ? Kind.LOCAL : Kind.MEMORY);
         String source = switch (kind) {
             case HOST -> fields.text("source", "", PATH, "an absolute path of the node");
-            case LOCAL, NETWORK -> fields.text("source", "", NAME, A_NAME);
-            case MEMORY -> fields.text("source", "");
+            case LOCAL, NETWORK, MEMORY -> fields.text("source", "", NAME, A_NAME);
         };
-        if (source.isEmpty() != (kind == Kind.MEMORY)) {
-            throw fields.fault("source", "a memory volume has no source, and every other volume requires one");
+        if (source.isEmpty() && kind != Kind.MEMORY) {
+            throw fields.fault("source", "every volume but a memory volume requires one");
         }
         return new Volume(
                 kind,

@@ -80,7 +80,7 @@ class DocumentValidationTest {
             ports[0].port               | 'ports': [{'target': 80}]
             ports[0].name               | 'ports': [{'name': 'sixteen-letters-x', 'port': 1}]
             volumes[0].source           | 'volumes': [{'kind': 'local', 'target': '/a'}]
-            volumes[0].source           | 'volumes': [{'kind': 'memory', 'source': 'a', 'target': '/a'}]
+            volumes[0].source           | 'volumes': [{'kind': 'memory', 'source': '/', 'target': '/a'}]
             volumes[0].source           | 'volumes': [{'kind': 'host', 'source': '/a/../etc', 'target': '/a'}]
             volumes[0].source           | 'volumes': [{'source': '../a', 'target': '/a'}]
             volumes[0].target           | 'volumes': [{'target': '/'}]
@@ -163,7 +163,7 @@ class DocumentValidationTest {
         assertThat(read("'machine': {}").driver().name()).isEqualTo("vm");
         assertThat(read("'driver': 'container'").container())
                 .isEqualTo(read("").container())
-                .hasSize(14);
+                .doesNotContain(read("").driver());
     }
 
     @Test
