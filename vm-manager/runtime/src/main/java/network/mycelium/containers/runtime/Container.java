@@ -35,11 +35,16 @@ public interface Container {
     /// Always [Condition#UNHEALTHY] while it does not run.
     Condition condition();
 
+    /// Whether it runs, and has passed its startup probe if it has one.
+    default boolean hasStarted() {
+        return state() == State.RUNNING;
+    }
+
     /// Of its last end: the program's own code, or 128 and the signal that ended it; -1 before the first end, and if
     /// nobody was there to see it.
     int exitCode();
 
-    /// Why it last ended or could not be started, for people; empty if it never did.
+    /// Why it is unhealthy, last ended or could not be started, for people; empty if none of that applies.
     String fault();
 
     /// Restarts since [Runtime#start], over all processes of the node.
@@ -82,6 +87,14 @@ public interface Container {
     /// Ends the program: its stop signal, and after its time-out SIGKILL; at once if it has no handler for that signal.
     /// Returns when it has ended. It is not restarted.
     void stop() throws RuntimeFault;
+
+    /// Kills the program without a grace period, and does not wait.
+    default void kill() {
+        long process = pid();
+        if (process > 0) {
+            ProcessHandle.of(process).ifPresent(ProcessHandle::destroyForcibly);
+        }
+    }
 
     /// Stops it, and removes all of it but its logs. Does nothing if it has been removed.
     void remove() throws RuntimeFault;

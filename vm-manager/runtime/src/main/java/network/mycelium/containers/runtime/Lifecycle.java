@@ -1,13 +1,18 @@
 package network.mycelium.containers.runtime;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.Container.State;
-import network.mycelium.containers.runtime.health.HealthMonitor;
 import network.mycelium.containers.runtime.health.HealthProbe;
+import network.mycelium.containers.runtime.health.ProbeRunner;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Machine;
@@ -20,6 +25,10 @@ final class Lifecycle {
     private static final String STOPPED = "stopped";
 
     private static final String RESTARTS = "restarts";
+    /// The least grace period after a `preStop` command, as in Kubernetes.
+    private static final Duration AFTER_HOOK = Duration.ofSeconds(2);
+
+    private static final Logger LOG = System.getLogger(Lifecycle.class.getName());
 
     /// What is known now.
     ///
@@ -53,6 +62,10 @@ final class Lifecycle {
     private Now now = new Now(State.ENDED, Condition.UNHEALTHY, -1, "", 0, 0);
 
     private Supervised run;
+    /// The failed check for which the present run is being stopped; empty if there is none.
+    private String fatal = "";
+
+    private boolean hasStarted;
     private Thread monitor;
     private Thread follower;
     private boolean wanted = true;
@@ -68,6 +81,10 @@ final class Lifecycle {
 
     synchronized Now now() {
         return now;
+    }
+
+    synchronized boolean hasStarted() {
+        return hasStarted && now.state() == State.RUNNING;
     }
 
     /// @throws RuntimeFault if the program does not run; nothing is left then but its log
@@ -131,33 +148,91 @@ final class Lifecycle {
 
     private synchronized void begun(Supervised next, int restarts) {
         run = next;
-        Condition condition = spec.health().isPresent() ? Condition.STARTING : Condition.HEALTHY;
+        fatal = "";
+        hasStarted = spec.probes().startup().isEmpty();
+        Condition condition = ProbeRunner.isAwaited(spec) ? Condition.STARTING : Condition.HEALTHY;
         change(new Now(State.RUNNING, condition, now.exitCode(), now.fault(), restarts, 0));
-        monitor = spec.health()
-                .map(health ->
-                        new HealthMonitor(health, new HealthProbe(health, commands), found -> found(next, found)))
-                .map(each -> Thread.ofVirtual().name("health of " + spec.id()).start(each))
-                .orElse(null);
+        monitor = Thread.ofVirtual()
+                .name("health of " + spec.id())
+                .start(new ProbeRunner(spec, commands, new ProbeResults(next)));
     }
 
-    /// A health check has come to another result.
-    private void found(Supervised of, Condition condition) {
-        synchronized (this) {
-            if (run != of) {
-                return;
+    /// Applies the results of checks while their run is the present one.
+    private final class ProbeResults implements ProbeRunner.Listener {
+        private final Supervised checked;
+        /// Whether the fault is that of a check. Guarded by the lifecycle.
+        private boolean isFailing;
+
+        ProbeResults(Supervised checked) {
+            this.checked = checked;
+        }
+
+        @Override
+        public void started() {
+            synchronized (Lifecycle.this) {
+                hasStarted |= run == checked;
             }
-            change(now.in(condition));
         }
-        boolean healthy = condition == Condition.HEALTHY;
-        tell(healthy ? Event.Kind.HEALTHY : Event.Kind.UNHEALTHY, "");
-        if (!healthy && spec.restart().again(true)) {
-            end(of);
+
+        @Override
+        public void ready() {
+            apply("", false);
         }
+
+        @Override
+        public void unready(String why) {
+            apply(why, false);
+        }
+
+        @Override
+        public void dead(String why) {
+            if (apply(why, true)) {
+                end(checked);
+            }
+        }
+
+        private boolean apply(String failure, boolean isFatal) {
+            boolean healthy = failure.isEmpty();
+            synchronized (Lifecycle.this) {
+                if (run != checked || !fatal.isEmpty() || !wanted) {
+                    return false;
+                }
+                fatal = isFatal ? failure : "";
+                String fault = healthy && !isFailing ? now.fault() : failure;
+                isFailing = !healthy;
+                change(now.in(healthy ? Condition.HEALTHY : Condition.UNHEALTHY).with(fault));
+            }
+            tell(healthy ? Event.Kind.HEALTHY : Event.Kind.UNHEALTHY, failure);
+            return true;
+        }
+    }
+
+    /// Runs the `preStop` command, then ends the program in what is left of its grace period.
+    private void terminate(Supervised started) throws RuntimeFault {
+        List<String> hook = spec.options().preStop();
+        if (hook.isEmpty()) {
+            started.end(spec.stopTimeout());
+            return;
+        }
+        long began = System.nanoTime();
+        try {
+            OptionalInt code = commands.run(hook, spec.stopTimeout());
+            if (code.orElse(-1) != 0) {
+                String why = code.isEmpty() ? "timed out" : "exited with code " + code.getAsInt();
+                LOG.log(Level.WARNING, "The preStop command of {0} {1}", spec.id(), why);
+            }
+        } catch (RuntimeFault e) {
+            LOG.log(Level.WARNING, "The preStop command of {0} did not run: {1}", spec.id(), e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        Duration left = spec.stopTimeout().minusNanos(System.nanoTime() - began);
+        started.end(Collections.max(List.of(left, AFTER_HOOK)));
     }
 
     private void end(Supervised started) {
         try {
-            started.end();
+            terminate(started);
         } catch (RuntimeFault e) {
             synchronized (this) {
                 if (run == started) {
@@ -180,13 +255,14 @@ final class Lifecycle {
             unseen = e.getMessage();
         }
         boolean fenced = place.has("fenced");
-        String why = fenced ? "its fence ended" : end == null ? unseen : end.reason();
+        String why = fenced ? "its fence ended" : end == null ? unseen : end.reason() + place.hint(end);
         boolean sick;
         synchronized (this) {
             if (left) {
                 return false;
             }
-            sick = now.condition() == Condition.UNHEALTHY && last != null;
+            sick = !fatal.isEmpty();
+            why = sick && !fenced ? fatal : why;
             run = null;
             int code = end == null ? -1 : end.code();
             change(new Now(now.state(), Condition.UNHEALTHY, code, why, now.restarts(), now.outOfMemory()));
@@ -302,7 +378,7 @@ final class Lifecycle {
         }
         place.mark(STOPPED, "");
         if (last != null) {
-            last.end();
+            terminate(last);
         }
         await();
     }

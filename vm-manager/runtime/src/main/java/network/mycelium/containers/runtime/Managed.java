@@ -29,7 +29,7 @@ final class Managed implements Container {
         this.place = machine.place(spec.id());
         this.spec = spec;
         this.sessions = new Sessions(machine, place, spec);
-        this.life = new Lifecycle(machine, spec, sessions::succeeds, events);
+        this.life = new Lifecycle(machine, spec, sessions::run, events);
         this.times = new Times(place.logs(), place.times());
         this.removed = removed;
     }
@@ -62,6 +62,11 @@ final class Managed implements Container {
     @Override
     public Condition condition() {
         return life.now().condition();
+    }
+
+    @Override
+    public boolean hasStarted() {
+        return life.hasStarted();
     }
 
     @Override

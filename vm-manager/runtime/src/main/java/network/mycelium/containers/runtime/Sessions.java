@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import network.mycelium.containers.runtime.log.Logs;
 import network.mycelium.containers.runtime.oci.Config;
@@ -29,11 +30,11 @@ record Sessions(Machine machine, ContainerPaths place, ContainerSpec spec) {
         return exec(what, false);
     }
 
-    /// Whether a command ends with 0 in time; else it is killed.
-    boolean succeeds(List<String> command, Duration timeout) throws RuntimeFault, InterruptedException {
+    /// The exit code of a command; empty if it was killed after the timeout.
+    OptionalInt run(List<String> command, Duration timeout) throws RuntimeFault, InterruptedException {
         var what = new ExecSpec(command, Map.of(), "", "", Optional.empty());
         try (RuncExec exec = exec(what, true)) {
-            return exec.ends(timeout) && exec.waitFor() == 0;
+            return exec.ends(timeout) ? OptionalInt.of(exec.waitFor()) : OptionalInt.empty();
         }
     }
 

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.containers.runtime.health.HealthProbe;
@@ -51,6 +52,7 @@ class HealthTest {
             container.exec(ExecSpec.of("rm", "/tmp/well")).waitFor();
             Lab.await("it is restarted", () -> events.contains(Event.Kind.RESTARTED));
             assertEquals(1, container.restarts());
+            assertEquals("the health check failed: `sh -c [ -e /tmp/well ]` exited with code 1", container.fault());
             assertEquals(
                     List.of(Event.Kind.HEALTHY, Event.Kind.UNHEALTHY, Event.Kind.ENDED, Event.Kind.RESTARTED),
                     events.subList(0, 4));
@@ -69,6 +71,7 @@ class HealthTest {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = server.getAddress().getPort();
             assertTrue(succeeds(new Health.Tcp("127.0.0.1", port)));
+            assertTrue(succeeds(new Health.AnyTcp("127.0.0.1", List.of(0, port))));
             assertTrue(succeeds(new Health.Http("127.0.0.1", port, "/up")));
             assertTrue(!succeeds(new Health.Http("127.0.0.1", port, "/missing")));
             status.set(503);
@@ -90,7 +93,7 @@ class HealthTest {
 
     private static boolean succeeds(Health.Check check, Duration limit) throws InterruptedException {
         var health = new Health(check, Duration.ZERO, Duration.ofSeconds(1), limit, 1, 1);
-        return new HealthProbe(health, (command, longest) -> false).succeeds();
+        return new HealthProbe(health, (_, _) -> OptionalInt.of(1)).failure().isEmpty();
     }
 
     @Test

@@ -1,8 +1,10 @@
 package network.mycelium.containers.runtime.oci;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,6 +62,7 @@ public final class Config {
         linux.put("cgroupsPath", group);
         linux.put("resources", resources(cgroups.limitsSwap(), devices));
         linux.put("devices", devices.stream().map(Device::node).toList());
+        linux.put("sysctl", new Sysctls(spec).byRunc());
         linux.put("maskedPaths", MASKED);
         linux.put("readonlyPaths", READ_ONLY);
         if (spec.security().seccomp()) {
@@ -71,6 +74,7 @@ public final class Config {
             linux.put("uidMappings", same);
             linux.put("gidMappings", same);
         }
+        List<String> command = spec.options().init() ? InitProgram.around(spec.command()) : spec.command();
         return Json.write(Map.of(
                 "ociVersion",
                 "1.0.2",
@@ -79,7 +83,7 @@ public final class Config {
                 "root",
                 Map.of("path", ROOT, "readonly", spec.security().readOnlyRoot()),
                 "process",
-                process(user, spec.command(), spec.environment(), spec.directory()),
+                process(user, command, spec.environment(), spec.directory()),
                 "mounts",
                 Mounts.of(spec),
                 "linux",
@@ -122,9 +126,25 @@ public final class Config {
                 "cwd",
                 directory.isEmpty() ? "/" : directory,
                 "noNewPrivileges",
-                true,
+                !spec.options().newPrivileges(),
+                "rlimits",
+                rlimits(),
                 "capabilities",
                 Map.of("bounding", rights, "permitted", rights, "effective", rights)));
+    }
+
+    /// The kernel's "unlimited" is -1 as an unsigned number.
+    private List<Map<String, Object>> rlimits() {
+        return spec.options().ulimits().entrySet().stream()
+                .map(limit -> Map.<String, Object>of(
+                        "type", "RLIMIT_" + limit.getKey().toUpperCase(Locale.ROOT),
+                        "soft",
+                                new BigInteger(
+                                        Long.toUnsignedString(limit.getValue().soft())),
+                        "hard",
+                                new BigInteger(
+                                        Long.toUnsignedString(limit.getValue().hard()))))
+                .toList();
     }
 
     private List<Map<String, Object>> namespaces(boolean unified) {

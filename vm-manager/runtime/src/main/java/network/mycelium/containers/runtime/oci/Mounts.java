@@ -3,6 +3,7 @@ package network.mycelium.containers.runtime.oci;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Mount;
 
@@ -21,13 +22,17 @@ final class Mounts {
                     "ptmxmode=0666",
                     "mode=0620",
                     "gid=5"),
-            mount("tmpfs", "shm", "/dev/shm", "nosuid", "noexec", "nodev", "mode=1777", "size=65536k"),
             mount("mqueue", "mqueue", "/dev/mqueue", "nosuid", "noexec", "nodev"));
 
     private Mounts() {}
 
-    static List<Map<String, Object>> of(ContainerSpec spec) {
+    static List<Map<String, Object>> of(ContainerSpec spec) throws RuntimeFault {
         var all = new ArrayList<>(USUAL);
+        String shm = "size=" + spec.options().shmBytes();
+        all.add(mount("tmpfs", "shm", "/dev/shm", "nosuid", "noexec", "nodev", "mode=1777", shm));
+        if (spec.options().init()) {
+            all.add(mount("none", InitProgram.find().toString(), InitProgram.TARGET, "bind", "nosuid", "nodev", "ro"));
+        }
         if (spec.security().userNamespace()) {
             // The kernel mounts a new one only for who owns the network that it shows.
             all.add(mount("none", "/sys", "/sys", "rbind", "nosuid", "noexec", "nodev", "ro"));
@@ -38,8 +43,7 @@ final class Mounts {
         for (Mount wanted : spec.mounts()) {
             String access = wanted.readOnly() ? "ro" : "rw";
             if (wanted.inMemory()) {
-                // Without a size it would end at half of the machine's memory.
-                String size = "size=" + spec.limits().memoryBytes();
+                String size = spec.limits().tmpfsSize();
                 all.add(mount("tmpfs", "tmpfs", wanted.target(), "nosuid", "nodev", "mode=1777", size, access));
             } else {
                 String source = wanted.source().toAbsolutePath().toString();

@@ -1,8 +1,8 @@
 package network.mycelium.containers.runtime.oci;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,24 +50,19 @@ record User(long uid, long gid, List<Long> groups, String home) {
                 .or(() -> lines.stream().filter(line -> line[2].equals(name)).findFirst());
     }
 
-    /// From the highest layer that has the file; links are not followed, for they could lead out of the image.
     private static List<String[]> lines(List<Path> layers, String file, int fields) throws RuntimeFault {
-        for (Path layer : layers.reversed()) {
-            Path list = layer.resolve(file);
-            try {
-                if (!Files.isSymbolicLink(list.getParent())
-                        && Files.isRegularFile(list, LinkOption.NOFOLLOW_LINKS)
-                        && Files.size(list) <= LARGEST_LIST) {
-                    return Files.readAllLines(list, java.nio.charset.StandardCharsets.ISO_8859_1).stream()
-                            .map(line -> line.split(":", -1))
-                            .filter(line -> line.length >= fields)
-                            .toList();
-                }
-            } catch (IOException e) {
-                throw new RuntimeFault("Cannot read " + list + " in the image: " + e.getMessage(), e);
+        try {
+            Optional<Path> list = new MergedRoot(layers).file(file);
+            if (list.isEmpty() || Files.size(list.get()) > LARGEST_LIST) {
+                return List.of();
             }
+            return Files.readAllLines(list.get(), StandardCharsets.ISO_8859_1).stream()
+                    .map(line -> line.split(":", -1))
+                    .filter(line -> line.length >= fields)
+                    .toList();
+        } catch (IOException e) {
+            throw new RuntimeFault("Cannot read /" + file + " in the image: " + e.getMessage(), e);
         }
-        return List.of();
     }
 
     private static long number(String text) {

@@ -28,6 +28,8 @@ public final class Builder {
     private Optional<Path> fenceFile = Optional.empty();
     private Optional<Health> health = Optional.empty();
     private boolean input;
+    private Probes probes = Probes.NONE;
+    private Options options = Options.NONE;
 
     Builder(String id, List<Path> layers, List<String> command) {
         this.id = id;
@@ -103,6 +105,16 @@ public final class Builder {
         return this;
     }
 
+    public Builder probes(Probes value) {
+        probes = value;
+        return this;
+    }
+
+    public Builder options(Options value) {
+        options = value;
+        return this;
+    }
+
     /// The program can be written to.
     public Builder input() {
         input = true;
@@ -129,6 +141,8 @@ public final class Builder {
                 stopTimeout,
                 fenceFile,
                 health,
-                input);
+                input,
+                probes,
+                options);
     }
 }

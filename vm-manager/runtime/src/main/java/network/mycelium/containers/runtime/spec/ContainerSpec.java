@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// A container as it is to run. Checked when it is made; immutable.
 ///
 /// @param id 1 to 63 small letters, digits and hyphens; unique on the node
-/// @param hostname what the program finds as its host's name, written as an id; empty: the id
+/// @param hostname what the program finds as its host's name; empty: the id
 /// @param layers unpacked layers of the image, the lowest first; never written to, and kept by the caller while it runs
 /// @param command the program and its arguments; a program without a slash is looked up in `PATH`
 /// @param environment as the program sees it; `PATH` and `HOME` are added where they are missing
@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 /// @param health when the program counts as healthy; empty: as long as it runs
 /// @param input whether [network.mycelium.containers.runtime.Container#attach] can write to the program; if not, it
 ///              reads the end of its input at once
+/// @param probes ignored if there is a `health`
 public record ContainerSpec(
         String id,
         Optional<String> hostname,
@@ -42,15 +43,26 @@ public record ContainerSpec(
         Duration stopTimeout,
         Optional<Path> fenceFile,
         Optional<Health> health,
-        boolean input) {
+        boolean input,
+        Probes probes,
+        Options options) {
     /// What an overlay of Linux takes at most is 500; images have 127 at most.
     public static final int MOST_LAYERS = 128;
 
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+    private static final Pattern HOSTNAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
 
     public ContainerSpec {
-        checkLabel("id", id);
-        hostname.ifPresent(name -> checkLabel("host name", name));
+        if (!LABEL.matcher(id).matches()) {
+            throw new IllegalArgumentException(
+                    "A container's id must have 1 to 63 lowercase letters, digits and hyphens, not \"%s\""
+                            .formatted(id));
+        }
+        if (!HOSTNAME.matcher(hostname.orElse(id)).matches()) {
+            throw new IllegalArgumentException(
+                    "A container's host name must have 1 to 64 letters, digits, dots and hyphens, not \"%s\""
+                            .formatted(hostname.orElse(id)));
+        }
         layers = List.copyOf(layers);
         command = List.copyOf(command);
         environment = Map.copyOf(environment);
@@ -69,14 +81,6 @@ public record ContainerSpec(
         }
         if (stopTimeout.isNegative()) {
             throw new IllegalArgumentException(id + " has a negative stop grace period");
-        }
-    }
-
-    private static void checkLabel(String what, String text) {
-        if (!LABEL.matcher(text).matches()) {
-            throw new IllegalArgumentException(
-                    "A container's %s must have 1 to 63 lowercase letters, digits and hyphens, not \"%s\""
-                            .formatted(what, text));
         }
     }
 
@@ -101,7 +105,9 @@ public record ContainerSpec(
                 stopTimeout,
                 fenceFile,
                 health,
-                input);
+                input,
+                probes,
+                options);
     }
 
     /// Everything else as usual: see [Builder].

@@ -6,7 +6,7 @@ import java.util.List;
 /// The health check of a container.
 ///
 /// @param startPeriod failures do not count that long after a start, unless a check has succeeded before
-/// @param interval from the end of a check to the next; in the start period a tenth of it, but at least 100 ms
+/// @param interval from the end of a check to the next; in the start period at most a tenth of it, or 100 ms
 /// @param timeout a check that takes longer has failed
 /// @param failures that many in a row make it unhealthy; it is then restarted, if its [Restart] says so
 /// @param successes that many in a row make it healthy
@@ -26,6 +26,13 @@ public record Health(
     ///
     /// @param host the container's address, as this process reaches it
     public record Tcp(String host, int port) implements Check {}
+
+    /// Healthy: any of the ports takes a connection.
+    public record AnyTcp(String host, List<Integer> ports) implements Check {
+        public AnyTcp {
+            ports = List.copyOf(ports);
+        }
+    }
 
     /// Healthy: a GET is answered with a status of 200 to 399.
     public record Http(String host, int port, String path) implements Check {}

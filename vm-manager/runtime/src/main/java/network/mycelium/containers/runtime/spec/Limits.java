@@ -18,4 +18,9 @@ public record Limits(long memoryBytes, double processors, long pids, List<String
             throw new IllegalArgumentException("A limit cannot be negative");
         }
     }
+
+    /// The mount option of an in-memory directory: the memory limit, or else half of the host's memory.
+    public String tmpfsSize() {
+        return "size=" + (memoryBytes > 0 ? Long.toString(memoryBytes) : "50%");
+    }
 }

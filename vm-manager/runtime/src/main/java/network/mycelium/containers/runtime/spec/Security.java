@@ -2,11 +2,11 @@ package network.mycelium.containers.runtime.spec;
 
 import java.util.Set;
 
-/// How a container is kept apart from its machine. No program ever gains privileges that its parent had not.
+/// How a container is kept apart from its machine.
 ///
 /// @param readOnlyRoot whether it can write to its mounts alone
 /// @param userNamespace whether its root has no rights outside of it. Its files keep their owners. It cannot do what
-///                      needs rights over a network that it joins, as taking a port below 1024 where those are guarded.
+///                      needs rights over a network that it joins.
 /// @param seccomp whether the kernel's rarer calls are refused; only what needs them should go without
 /// @param capabilities names as `CAP_NET_RAW`, beside or instead of [#CAPABILITIES]
 public record Security(boolean readOnlyRoot, boolean userNamespace, boolean seccomp, Set<String> capabilities) {

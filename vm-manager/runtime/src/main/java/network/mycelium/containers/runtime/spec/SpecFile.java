@@ -22,7 +22,8 @@ import java.util.Set;
 
 /// Keeps a [ContainerSpec] in a file, so that a later process knows the containers that it finds.
 ///
-/// The fields of records are the names in it, as `limits.pids=100`: a new field needs no code here.
+/// The fields of records are the names in it, as `limits.pids=100`: a new field needs no code here. Files of
+/// earlier versions lack [Probes] and [Options].
 public final class SpecFile {
     private SpecFile() {}
 
@@ -89,7 +90,7 @@ public final class SpecFile {
         String text = lines.getProperty(name);
         return switch (wanted.getSimpleName()) {
             case "String" -> text;
-            case "int" -> Integer.parseInt(text);
+            case "int", "Integer" -> Integer.parseInt(text);
             case "long" -> Long.parseLong(text);
             case "double" -> Double.parseDouble(text);
             case "boolean" -> Boolean.parseBoolean(text);
@@ -105,6 +106,9 @@ public final class SpecFile {
 
     private static Object record(Properties lines, String name, Class<?> type) throws ReflectiveOperationException {
         String is = lines.getProperty(name + ".is");
+        if (is == null && (type == Probes.class || type == Options.class)) {
+            return type == Probes.class ? Probes.NONE : Options.NONE;
+        }
         Class<?> one = type.isSealed()
                 ? Arrays.stream(type.getPermittedSubclasses())
                         .filter(permitted -> permitted.getSimpleName().equals(is))

@@ -1,15 +1,20 @@
 package network.mycelium.containers.runtime.supervise;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.oci.Config;
+import network.mycelium.containers.runtime.oci.Sysctls;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.SpecFile;
 
@@ -18,6 +23,9 @@ import network.mycelium.containers.runtime.spec.SpecFile;
 public record ContainerPaths(Path state, Path own, Path logs) {
     /// Possessive, or a long message overflows the stack.
     private static final Pattern FAULT = Pattern.compile("level=(?:error|fatal) msg=\"((?:[^\"\\\\]|\\\\.)*+)\"");
+
+    private static final Pattern DENIED = Pattern.compile("[Oo]peration not permitted|are you root\\?");
+    private static final int LAST_BYTES = 512;
 
     /// How a program ended.
     ///
@@ -36,7 +44,9 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         Folders.secret(state);
         Folders.secret(own);
         Folders.secret(logs);
-        Files.createDirectories(own.resolve("upper"));
+        // The container's root directory has this mode, which must not depend on the node's umask.
+        Files.setPosixFilePermissions(
+                Files.createDirectories(own.resolve("upper")), PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectories(own.resolve("work"));
         Files.createDirectories(state.resolve(Config.ROOT));
         String group = machine.group(spec.id());
@@ -56,6 +66,10 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         if (spec.input()) {
             Runc.run(List.of("mkfifo", "-m", "600", state.resolve("in").toString()), Machine.QUICK);
         }
+        Optional<List<String>> sysctls = new Sysctls(spec).command();
+        if (sysctls.isPresent()) {
+            Runc.run(sysctls.get(), Machine.QUICK);
+        }
         // Written last: a directory without it is incomplete.
         SpecFile.write(state.resolve("spec"), spec);
     }
@@ -64,7 +78,10 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     public static Map<String, String> layers(ContainerSpec spec) {
         var names = new ArrayList<String>();
         for (int i = spec.layers().size() - 1; i >= 0; i--) {
-            names.add(Integer.toString(i));
+            // Images may repeat a layer, and overlayfs refuses that. The highest occurrence hides the others.
+            if (spec.layers().lastIndexOf(spec.layers().get(i)) == i) {
+                names.add(Integer.toString(i));
+            }
         }
         return Map.of("LOWER", String.join(":", names), "ID", spec.id());
     }
@@ -84,6 +101,24 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     public End end() {
         String[] parts = read("ended").split(" ");
         return parts.length == 2 ? new End(Integer.parseInt(parts[0]), Long.parseLong(parts[1])) : null;
+    }
+
+    /// Names the options that may help if the last lines of a failed program report EPERM; else empty.
+    public String hint(End end) {
+        if (end.code() == 0 || end.code() > End.SIGNAL) {
+            return "";
+        }
+        try (var log = new RandomAccessFile(logs.resolve("log").toFile(), "r")) {
+            var tail = new byte[(int) Math.min(log.length(), LAST_BYTES)];
+            log.seek(log.length() - tail.length);
+            log.readFully(tail);
+            return DENIED.matcher(new String(tail, StandardCharsets.ISO_8859_1)).find()
+                    ? " after a denied operation; it may require security.capabilities, such as CAP_NET_RAW"
+                    : "";
+        } catch (IOException _) {
+            // It wrote nothing.
+            return "";
+        }
     }
 
     public boolean has(String mark) {

@@ -76,6 +76,9 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
         if (fault.isEmpty() && end != null && end.code() == NOT_FOUND) {
             return "the program " + machine.runc().program() + " is not on this host; install runc";
         }
+        if (fault.contains("error setting rlimit")) {
+            return fault + "; lower \"ulimits\", or raise the limits of the node's service";
+        }
         return fault.isEmpty()
                 ? place.read("supervisor.log").lines().findFirst().orElse("runc reported no reason")
                 : fault;
@@ -101,8 +104,9 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     }
 
     /// Ends the program: its stop signal, if it would hear it, then SIGKILL.
-    public void end() throws RuntimeFault {
-        boolean asked = Hearing.hears(place.pid(), spec.stopSignal());
+    public void end(Duration grace) throws RuntimeFault {
+        // An init waits for signals in a way that its status does not show.
+        boolean asked = spec.options().init() || Hearing.hears(place.pid(), spec.stopSignal());
         for (String signal : asked ? List.of(spec.stopSignal(), KILL) : List.of(KILL)) {
             try {
                 machine.runc().kill(spec.id(), signal);
@@ -112,7 +116,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
                     return;
                 }
             }
-            if (ends(signal.equals(KILL) ? TO_DIE : spec.stopTimeout())) {
+            if (ends(signal.equals(KILL) ? TO_DIE : grace)) {
                 return;
             }
         }

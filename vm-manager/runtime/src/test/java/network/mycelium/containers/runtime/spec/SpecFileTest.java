@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,12 +38,32 @@ class SpecFileTest {
                 .fenceFile(Path.of("/fence"))
                 .health(Health.of(new Health.Http("10.0.0.1", 80, "/?a=b")))
                 .input()
+                .probes(new Probes(
+                        Optional.empty(),
+                        Optional.of(Health.of(new Health.AnyTcp("10.0.0.1", List.of(80, 443)))),
+                        Optional.empty()))
+                .options(new Options(
+                        true, List.of("stop"), Map.of("core", new Options.Ulimit(0, -1)), Map.of("a.b", "1"), 1, true))
                 .build();
         for (ContainerSpec spec : List.of(plain, full)) {
             Path file = folder.resolve(spec.id());
             SpecFile.write(file, spec);
             assertEquals(spec, SpecFile.read(file));
         }
+    }
+
+    @Test
+    void a_file_of_an_earlier_version_has_no_probes_and_no_options() throws Exception {
+        ContainerSpec spec =
+                ContainerSpec.of("a", List.of(Path.of("/l")), List.of("run")).build();
+        Path file = folder.resolve("old");
+        SpecFile.write(file, spec);
+        Files.write(
+                file,
+                Files.readAllLines(file).stream()
+                        .filter(line -> !line.startsWith(".probes") && !line.startsWith(".options"))
+                        .toList());
+        assertEquals(spec, SpecFile.read(file));
     }
 
     @Test
