@@ -43,6 +43,18 @@ public @interface ContainersConfig {
     String[] allowed_registries() default {};
 
     @AttributeDefinition(
+            description = "Registries to ask first, each as [REGISTRY=]HOST[/PATH]. The default REGISTRY is docker.io")
+    String[] registry_mirrors() default {};
+
+    @AttributeDefinition(
+            description = "Proxy for registries, as http://HOST:PORT; empty for HTTPS_PROXY and HTTP_PROXY. NO_PROXY"
+                    + " lists the exceptions")
+    String registry_proxy() default "";
+
+    @AttributeDefinition(description = "PEM files or directories with CAs of registries, in addition to the host's")
+    String[] registry_ca_files() default {};
+
+    @AttributeDefinition(
             description = "Public keys, from `repo keygen`, of the publishers whose images may run here; empty for"
                     + " all. `container sign` signs an image")
     String[] image_keys() default {};

@@ -21,6 +21,7 @@ import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.members.MemberImages;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.registry.RegistryRoutes;
 import network.mycelium.containers.images.registry.RegistrySettings;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.network.bridge.NetworkSettings;
@@ -33,6 +34,7 @@ import network.mycelium.containers.runtime.Settings;
 import network.mycelium.files.BackupMarks;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
+import network.mycelium.identity.SealedStatements;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
@@ -77,7 +79,8 @@ public final class Engine {
             ContainersConfig config,
             @Reference Host host,
             @Reference Presence presence,
-            @Reference NetworkIdentity identity)
+            @Reference NetworkIdentity identity,
+            @Reference SealedStatements sealed)
             throws ImageFault, IOException {
         this.config = config;
         this.home = Path.of(context.getProperty("mycelium.home")).resolve("state/containers");
@@ -86,7 +89,8 @@ public final class Engine {
         this.node = host.id().toString();
         this.runtimeProbe = new RuntimeProbe(() -> Runtime.probe(home, settings()));
         this.addresses = ServiceAddresses.of(config.services());
-        this.logins = new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"));
+        this.logins =
+                new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"), sealed);
         this.identity = identity;
         this.members = new MemberImages(
                 () -> OtherMember.all(host, identity, presence),
@@ -94,7 +98,11 @@ public final class Engine {
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
                         .with(new RegistrySettings(
-                                logins::of, this::isPlain, RegistrySettings.USUAL.patience(), this::isAllowed))
+                                logins::of,
+                                this::isPlain,
+                                RegistrySettings.USUAL.patience(),
+                                this::isAllowed,
+                                this::routes))
                         .with(policy(config)),
                 members);
     }
@@ -109,6 +117,15 @@ public final class Engine {
 
     private boolean isPlain(String registry) {
         return List.of(config.plain_registries()).contains(registry);
+    }
+
+    private RegistryRoutes routes() {
+        ContainersConfig now = config;
+        return RegistryRoutes.of(
+                List.of(now.registry_mirrors()),
+                now.registry_proxy(),
+                List.of(now.registry_ca_files()),
+                System.getenv());
     }
 
     private boolean isAllowed(String registry) {

@@ -7,24 +7,73 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.registry.Login;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.SealedStatements;
+import network.mycelium.identity.SealedStatements.Readers;
+import network.mycelium.identity.Statement;
+import network.mycelium.node.command.Access;
 
-/// Who this node is to registries: a file that only its user reads, with host, user and password on each line, the last
-/// in Base64. Read each time, so that a login holds at once. Thread-safe.
+/// Credentials for registries: this node's own, or else the network's. Its own are in a private file, with host, user
+/// and Base64 password on each line. The network's are secrets. Both are read for each use. Thread-safe.
 public final class Logins {
     private static final Logger LOG = System.getLogger(Logins.class.getName());
 
-    private final Path file;
+    /// The name of a secret that a deployment mounts has no slash, so no container can read these.
+    private static final String PREFIX = "registry/";
 
-    Logins(Path file) {
+    private final Path file;
+    private final SealedStatements sealed;
+
+    Logins(Path file, SealedStatements sealed) {
         this.file = file;
+        this.sealed = sealed;
     }
 
     Optional<Login> of(String host) {
+        String registry = Reference.registry(host);
+        return local(registry).or(() -> shared(registry));
+    }
+
+    /// Whether the network has credentials for a registry.
+    public boolean isShared(String host) {
+        return sealed.of(SealedStatements.SECRET).stream()
+                .anyMatch(secret -> secret.key().equals(PREFIX + host));
+    }
+
+    private Optional<Login> shared(String host) {
+        if (!isShared(host)) {
+            return Optional.empty();
+        }
+        try {
+            String[] parts = new String(sealed.read(SealedStatements.SECRET, PREFIX + host), StandardCharsets.UTF_8)
+                    .split(" ", 2);
+            return parts.length == 2 ? Optional.of(new Login(parts[0], parts[1])) : Optional.empty();
+        } catch (IdentityException e) {
+            LOG.log(Level.WARNING, "Contacting {0} without the network''s credentials: {1}", host, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /// Stores credentials as a secret that operators and standard members can read.
+    ///
+    /// @param login empty to remove the secret
+    public Statement share(String host, Optional<Login> login) throws IdentityException {
+        if (login.isEmpty()) {
+            return sealed.withdraw(SealedStatements.SECRET, PREFIX + host);
+        }
+        byte[] content = (login.get().user() + " " + login.get().password()).getBytes(StandardCharsets.UTF_8);
+        return sealed.publish(
+                SealedStatements.SECRET, PREFIX + host, content, new Readers(Access.STANDARD, List.of(), Map.of()));
+    }
+
+    private Optional<Login> local(String host) {
         try {
             return Optional.ofNullable(all().get(host));
         } catch (IOException | IllegalArgumentException e) {
@@ -45,14 +94,18 @@ public final class Logins {
                 String[] parts = line.strip().split(" ");
                 if (parts.length == 3) {
                     byte[] password = Base64.getDecoder().decode(parts[2]);
-                    all.put(parts[0], new Login(parts[1], new String(password, StandardCharsets.UTF_8)));
+                    all.put(
+                            Reference.registry(parts[0]),
+                            new Login(parts[1], new String(password, StandardCharsets.UTF_8)));
                 }
             }
         }
         return all;
     }
 
-    /// @param login empty to forget the one that there is
+    /// Stores credentials on this node only.
+    ///
+    /// @param login empty to remove them
     public synchronized void set(String host, Optional<Login> login) throws IOException {
         Map<String, Login> all = all();
         all.remove(host);

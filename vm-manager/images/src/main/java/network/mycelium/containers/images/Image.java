@@ -1,5 +1,7 @@
 package network.mycelium.containers.images;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.containers.images.model.Descriptor;
@@ -37,8 +39,19 @@ public record Image(
         return Stream.of(
                         Stream.of(reference.digest().orElse(manifest), manifest),
                         layers.stream().map(Descriptor::digest),
-                        contents.stream())
+                        contents.stream(),
+                        stacks().stream())
                 .flatMap(part -> part)
                 .toList();
+    }
+
+    /// For each layer, a digest of it and all below it.
+    List<Digest> stacks() {
+        List<Digest> stacks = new ArrayList<>();
+        for (Digest content : contents) {
+            String below = stacks.isEmpty() ? "" : stacks.getLast().toString();
+            stacks.add(Digest.of((below + " " + content).getBytes(StandardCharsets.UTF_8)));
+        }
+        return stacks;
     }
 }

@@ -28,6 +28,7 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.registry.Login;
 import network.mycelium.containers.images.registry.Registries;
 import network.mycelium.containers.images.serve.Registry;
 import network.mycelium.containers.images.store.ImageStore;
@@ -37,6 +38,7 @@ import network.mycelium.containers.images.store.Pin;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.images.trust.Signatures;
 import network.mycelium.containers.images.trust.Signer;
+import network.mycelium.containers.images.unpack.LowerLayers;
 
 /// The images of this node. They come from the local store, members or a registry, and are verified and unpacked once
 /// for all containers. Use one instance per directory. Thread-safe; calls block and can be interrupted.
@@ -230,11 +232,20 @@ public final class Images implements AutoCloseable {
             for (int i = 0; i < image.layers().size(); i++) {
                 Descriptor blob = image.layers().get(i);
                 Digest content = image.contents().get(i);
-                all.add(workers.begin(() -> layer(image, blob, content)));
+                all.add(workers.begin(() -> layer(image, blob, content, content, LowerLayers.NONE)));
             }
             List<Path> folders = new ArrayList<>();
-            for (Future<Layer> each : all) {
-                Layer layer = each.get();
+            for (int i = 0; i < all.size(); i++) {
+                Layer layer = all.get(i).get();
+                var lower = new LowerLayers(folders);
+                if (lower.affect(layer.folder(), layer.implied())) {
+                    layer = layer(
+                            image,
+                            image.layers().get(i),
+                            layer.digest(),
+                            image.stacks().get(i),
+                            lower);
+                }
                 if (layer.opaque()) {
                     folders.clear();
                 }
@@ -263,21 +274,22 @@ public final class Images implements AutoCloseable {
         }
     }
 
-    private Layer layer(Image image, Descriptor blob, Digest content) throws IOException {
-        Optional<Layer> there = store.layer(content);
+    private Layer layer(Image image, Descriptor blob, Digest content, Digest key, LowerLayers lower)
+            throws IOException {
+        Optional<Layer> there = store.layer(key);
         if (there.isPresent()) {
             return there.get();
         }
         fetcher.fetch(image.reference(), blob);
         try {
-            return workers.compute(() -> store.layer(blob.digest(), content));
+            return workers.compute(() -> store.layer(blob.digest(), content, key, lower));
         } catch (ImageFault e) {
             if (store.isSound(blob.digest())) {
                 throw e;
             }
             LOG.log(System.Logger.Level.WARNING, "{0} was damaged on the disk, and is fetched again", blob.digest(), e);
             fetcher.fetch(image.reference(), blob);
-            return workers.compute(() -> store.layer(blob.digest(), content));
+            return workers.compute(() -> store.layer(blob.digest(), content, key, lower));
         }
     }
 
@@ -328,6 +340,13 @@ public final class Images implements AutoCloseable {
                             .formatted(image.reference().familiar(), to),
                     e);
         }
+    }
+
+    /// Asks a registry whether it accepts credentials.
+    ///
+    /// @throws IOException if it gives no answer
+    public boolean accepts(String registry, Login login) throws IOException {
+        return registries.accepts(registry, login);
     }
 
     private Descriptor described(Image image) throws IOException {

@@ -13,6 +13,7 @@ import java.util.Random;
 import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.unpack.LowerLayers;
 import network.mycelium.containers.images.unpack.Trees;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
@@ -95,7 +96,7 @@ class FuzzTest {
                 .symlink("up", "../outside")
                 .file("a/.wh.e", "")
                 .bytes();
-        var rules = new UnpackRules(100, 50, 1 << 20, 200, true);
+        var rules = new UnpackRules(100, 50, 1 << 20, true);
         Path outside = home.resolve("outside");
         for (int i = 0; i < rounds / 4; i++) {
             Path layer = Files.createDirectory(home.resolve("layer"));
@@ -103,7 +104,7 @@ class FuzzTest {
             read(
                     archive,
                     () -> Unpacker.unpack(
-                            new ByteArrayInputStream(archive), archive.length, layer, rules, bytes -> {}));
+                            new ByteArrayInputStream(archive), layer, LowerLayers.NONE, rules, bytes -> {}));
             if (Files.exists(outside)) {
                 throw new AssertionError("A layer got out: " + HexFormat.of().formatHex(archive));
             }

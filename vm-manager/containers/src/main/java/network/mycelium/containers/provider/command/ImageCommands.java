@@ -7,11 +7,9 @@ import static network.mycelium.node.command.ValueType.parsedBy;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.images.Image;
 import network.mycelium.containers.images.model.Platform;
-import network.mycelium.containers.images.registry.Login;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.ImageKeys;
 import network.mycelium.node.command.Access;
@@ -20,7 +18,6 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
-import network.mycelium.node.command.UsageException;
 import network.mycelium.node.command.ValueType;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,18 +55,6 @@ public final class ImageCommands implements CommandGroup {
                                 .argument("IMAGE", IMAGE, "The image to download")
                                 .example("nginx:1.27")
                                 .runs(this::pull),
-                        Command.named("login", "Set or remove this node's credentials for a registry")
-                                .argument("REGISTRY", "The registry's host name")
-                                .option(
-                                        "--user|--username NAME",
-                                        "The user name. Without it, the credentials are removed")
-                                .option(
-                                        "--file FILE",
-                                        PATH.orElse("-"),
-                                        "File with the password, or - for standard input")
-                                .localOnly()
-                                .example("registry.example --user ci --file token.txt")
-                                .runs(this::login),
                         Command.named("sign", "Sign an image with a publisher's key")
                                 .argument("IMAGE", IMAGE, "The image to sign")
                                 .requiredOption("--key FILE", PATH, "The private key, from `repo keygen`")
@@ -118,22 +103,6 @@ public final class ImageCommands implements CommandGroup {
 
     private static network.mycelium.containers.images.model.Reference reference(Arguments a, String name) {
         return a.get(name, network.mycelium.containers.images.model.Reference.class);
-    }
-
-    private String login(Arguments a) throws IOException {
-        String registry = a.text("REGISTRY");
-        String user = a.option("--user", "");
-        if (user.isEmpty()) {
-            engine.logins().set(registry, Optional.empty());
-            return "Removed the credentials for %s.".formatted(registry);
-        }
-        if (user.contains(" ") || registry.contains(" ")) {
-            throw new UsageException("REGISTRY and --user must not contain spaces.");
-        }
-        // Not an argument, which the process list would show.
-        Login login = new Login(user, a.firstLineOf(a.text("--file")));
-        engine.logins().set(registry, Optional.of(login));
-        return "Stored the credentials for %s, user %s.".formatted(registry, user);
     }
 
     private Table images() {

@@ -43,7 +43,7 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                             .map(port -> port.port() + (port.protocol() == Port.Protocol.UDP ? "/udp" : ""))
                             .toList(),
                     serving.size() + "/" + wanted,
-                    deployment.image().replaceFirst("@sha256:.*", ""),
+                    deployment.image().replaceFirst("@sha(256|512):.*", ""),
                     serving.stream().mapToLong(Replica::revision).max().orElse(deployment.revision()),
                     serving.stream().map(replica -> name(replica.node())).toList(),
                     String.join("; ", ReportedProblems.of(director, directive, nodes)));

@@ -10,11 +10,25 @@ import network.mycelium.containers.images.model.Descriptor;
 public sealed interface Document {
     String mediaType();
 
+    /// What it is if it is no image, else empty.
+    String artifactType();
+
+    /// The image that it refers to, as a signature does.
+    Optional<Descriptor> subject();
+
+    Map<String, String> annotations();
+
     /// All blobs that it names.
     List<Descriptor> parts();
 
     /// One image for each platform.
-    record Index(String mediaType, List<Descriptor> manifests, Map<String, String> annotations) implements Document {
+    record Index(
+            String mediaType,
+            String artifactType,
+            List<Descriptor> manifests,
+            Optional<Descriptor> subject,
+            Map<String, String> annotations)
+            implements Document {
         public Index {
             manifests = List.copyOf(manifests);
             annotations = Map.copyOf(annotations);
@@ -28,9 +42,7 @@ public sealed interface Document {
 
     /// An image for one platform, or something else that is kept as one.
     ///
-    /// @param artifactType what it is if it is no image, else empty
     /// @param layers lowest first
-    /// @param subject what it speaks of, as a signature does
     record Manifest(
             String mediaType,
             String artifactType,

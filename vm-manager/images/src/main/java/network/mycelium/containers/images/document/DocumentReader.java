@@ -60,19 +60,23 @@ public final class DocumentReader {
         List<Descriptor> manifests = fields.objects("manifests", MAX_MANIFESTS, DocumentReader::descriptor);
         return new Document.Index(
                 MediaTypes.isIndex(type) ? type : MediaTypes.INDEX,
+                fields.text("artifactType", ""),
                 manifests,
+                subject(fields),
                 fields.pairsAsWritten("annotations", MAX_ANNOTATIONS));
     }
 
+    private static Optional<Descriptor> subject(Fields fields) {
+        return fields.has("subject") ? Optional.of(descriptor(fields.object("subject"))) : Optional.empty();
+    }
+
     private static Document manifest(Fields fields, String type) {
-        Optional<Descriptor> subject =
-                fields.has("subject") ? Optional.of(descriptor(fields.object("subject"))) : Optional.empty();
         return new Document.Manifest(
                 MediaTypes.isManifest(type) ? type : MediaTypes.MANIFEST,
                 fields.text("artifactType", ""),
                 descriptor(fields.object("config")),
                 fields.objects("layers", MAX_LAYERS, DocumentReader::descriptor),
-                subject,
+                subject(fields),
                 fields.pairsAsWritten("annotations", MAX_ANNOTATIONS));
     }
 

@@ -23,6 +23,7 @@ public final class MediaTypes {
             "application/vnd.docker.image.rootfs.diff.tar.zstd",
             "application/vnd.oci.image.layer.nondistributable.v1.tar",
             "application/vnd.oci.image.layer.nondistributable.v1.tar+gzip",
+            "application/vnd.oci.image.layer.nondistributable.v1.tar+zstd",
             "application/vnd.docker.image.rootfs.foreign.diff.tar.gzip");
 
     private MediaTypes() {}
@@ -33,6 +34,11 @@ public final class MediaTypes {
 
     public static boolean isManifest(String type) {
         return type.equals(MANIFEST) || type.equals(DOCKER_MANIFEST);
+    }
+
+    /// Whether it is a layer that clients do not push with their image.
+    public static boolean isForeign(String type) {
+        return isLayer(type) && (type.contains(".nondistributable.") || type.contains(".foreign."));
     }
 
     /// Whether it is an archive of files that can be unpacked.

@@ -71,10 +71,10 @@ public final class Fetcher {
         }
         if (found.get().content().isPresent()) {
             byte[] content = found.get().content().get();
-            if (!Digest.of(content).equals(image.digest())) {
+            if (!image.digest().matches(content)) {
                 throw new ImageFault("its document does not match its digest");
             }
-            store.put(content);
+            store.put(content, image.digest());
         } else {
             fetch(reference, image);
         }

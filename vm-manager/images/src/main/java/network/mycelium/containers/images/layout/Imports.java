@@ -17,6 +17,7 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Pin;
+import network.mycelium.containers.images.unpack.LowerLayers;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
 
@@ -54,7 +55,7 @@ public final class Imports {
         }
         return store.scratch((folder, room) -> {
             try (InputStream in = Files.newInputStream(from)) {
-                Unpacker.unpack(in, Files.size(from), folder, UnpackRules.USUAL, room);
+                Unpacker.unpack(in, folder, LowerLayers.NONE, UnpackRules.USUAL, room);
             }
             return add(folder, from.toString(), name, check);
         });

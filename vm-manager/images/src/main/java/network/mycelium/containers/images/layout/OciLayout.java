@@ -73,7 +73,8 @@ final class OciLayout implements Origin {
 
     @Override
     public Optional<InputStream> open(Reference reference, Descriptor blob, long offset) throws IOException {
-        Optional<Path> file = folder.file("blobs/sha256/" + blob.digest().hex());
+        Optional<Path> file = folder.file(
+                "blobs/" + blob.digest().algorithmName() + "/" + blob.digest().hex());
         if (file.isEmpty()) {
             return Optional.empty();
         }

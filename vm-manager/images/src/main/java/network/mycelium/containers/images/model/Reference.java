@@ -1,6 +1,7 @@
 package network.mycelium.containers.images.model;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// What an image is called, complete as Docker completes it: `nginx` is `docker.io/library/nginx:latest`.
@@ -14,6 +15,7 @@ public record Reference(String registry, String repository, String tag, Optional
     public static final int MAX_NAME = 255;
 
     private static final String DOCKER = "docker.io";
+    private static final Set<String> DOCKER_ALIASES = Set.of("index.docker.io", "registry-1.docker.io");
     private static final String OFFICIAL = "library/";
     private static final int MAX_TEXT = 512;
     private static final Pattern REGISTRY = Pattern.compile(
@@ -69,6 +71,14 @@ public record Reference(String registry, String repository, String tag, Optional
         String registry = "index.docker.io".equals(first) ? DOCKER : first;
         return new Reference(
                 registry, registry.equals(DOCKER) && rest.indexOf('/') < 0 ? OFFICIAL + rest : rest, tag, digest);
+    }
+
+    /// A registry as images name it.
+    ///
+    /// @param text a host, or a URL such as `https://index.docker.io/v1/`
+    public static String registry(String text) {
+        String host = text.strip().replaceFirst("(?i)^https?://", "").replaceFirst("/.*", "");
+        return DOCKER_ALIASES.contains(host) ? DOCKER : host;
     }
 
     public static boolean isTag(String text) {

@@ -52,7 +52,8 @@ final class Push {
         done.add(document.digest());
         Document read = store.document(document);
         for (Descriptor part : read.parts()) {
-            if (store.blob(part.digest()).isEmpty() && read instanceof Document.Index) {
+            if (store.blob(part.digest()).isEmpty()
+                    && (read instanceof Document.Index || MediaTypes.isForeign(part.mediaType()))) {
                 continue;
             }
             if (MediaTypes.DOCUMENTS.contains(part.mediaType())) {

@@ -1,9 +1,11 @@
 package network.mycelium.containers.images.registry;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.images.document.DocumentReader;
@@ -11,11 +13,13 @@ import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Origin;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
+import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 
 /// The registry that an image's name tells. Threading: any.
 public final class Registries implements Origin {
+    private static final System.Logger LOG = System.getLogger(Registries.class.getName());
     private static final String ACCEPTED = String.join(", ", MediaTypes.DOCUMENTS);
 
     private final RegistrySettings settings;
@@ -47,7 +51,10 @@ public final class Registries implements Origin {
             String known = MediaTypes.DOCUMENTS.contains(type)
                     ? type
                     : DocumentReader.read(json, "").mediaType();
-            return Optional.of(new Found(new Descriptor(known, Digest.of(json), json.length), Optional.of(json)));
+            Digest digest = reference.digest().isPresent()
+                    ? reference.digest().get().recomputed(new ByteArrayInputStream(json))
+                    : Digest.of(json);
+            return Optional.of(new Found(new Descriptor(known, digest, json.length), Optional.of(json)));
         }
     }
 
@@ -83,8 +90,50 @@ public final class Registries implements Origin {
         }
     }
 
+    /// Asks the mirrors, then the registry itself.
     private Web.Answer get(Reference reference, String path, Map<String, String> headers) throws IOException {
-        return send("GET", reference, path, "pull", headers, Web.Body.NONE);
+        List<Reference> mirrored;
+        try {
+            mirrored = settings.routes().get().mirrored(reference);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        var failures = new StringBuilder();
+        for (Reference mirror : mirrored) {
+            try {
+                Web.Answer answer = send("GET", mirror, path, "pull", headers, Web.Body.NONE);
+                if (answer.status() == 200 || answer.status() == 206) {
+                    return answer;
+                }
+                try (answer) {
+                    throw answer.failure();
+                }
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.INFO, "A mirror did not provide {0}: {1}", mirror, ImageFault.reason(e));
+                failures.append("; the mirror %s: %s".formatted(mirror.registry(), ImageFault.reason(e)));
+            }
+        }
+        try {
+            return send("GET", reference, path, "pull", headers, Web.Body.NONE);
+        } catch (IOException e) {
+            throw failures.isEmpty() ? e : new IOException(ImageFault.reason(e) + failures, e);
+        }
+    }
+
+    /// Whether a registry accepts credentials, as `docker login` asks.
+    ///
+    /// @throws IOException if it gives no answer
+    public boolean accepts(String host, Login login) throws IOException {
+        var trial = new Tokens(web, settings.with(login));
+        try (Web.Answer answer = send(trial, "GET", host, base(host), "", Map.of(), Web.Body.NONE)) {
+            if (answer.status() != 200) {
+                throw answer.failure();
+            }
+            return true;
+        } catch (Web.DeniedException e) {
+            LOG.log(System.Logger.Level.DEBUG, "{0} refused the user {1}: {2}", host, login, e.getMessage());
+            return false;
+        }
     }
 
     /// Gives the registry an image that is here, with all that speaks of it, such as its signatures.
@@ -103,28 +152,36 @@ public final class Registries implements Origin {
     Web.Answer send(
             String method, Reference reference, String path, String actions, Map<String, String> headers, Web.Body body)
             throws IOException {
-        String host = reference.registry();
+        URI to =
+                base(reference.registry()).resolve(reference.repository() + "/").resolve(path);
+        String scope = "repository:%s:%s".formatted(reference.repository(), actions);
+        return send(tokens, method, reference.registry(), to, scope, headers, body);
+    }
+
+    private URI base(String host) throws IOException {
         if (!settings.allowed().test(host)) {
             throw new IOException("%s is not in the setting allowed.registries of this node".formatted(host));
         }
         // The one registry whose name is not its address.
         String server = "docker.io".equals(host) ? "registry-1.docker.io" : host;
-        URI base = URI.create(
-                "%s://%s/v2/%s/".formatted(settings.isPlain(host) ? "http" : "https", server, reference.repository()));
-        String scope = "repository:%s:%s".formatted(reference.repository(), actions);
+        return URI.create("%s://%s/v2/".formatted(settings.isPlain(host) ? "http" : "https", server));
+    }
+
+    private Web.Answer send(
+            Tokens known, String method, String host, URI to, String scope, Map<String, String> headers, Web.Body body)
+            throws IOException {
         String what = host + " " + scope;
-        Optional<String> authorization = tokens.kept(what);
+        Optional<String> authorization = known.kept(what);
         for (boolean again = false; ; again = true) {
             Map<String, String> all = new HashMap<>(headers);
             authorization.ifPresent(value -> all.put("Authorization", value));
-            Web.Answer answer = web.send(method, base.resolve(path), all, body);
+            Web.Answer answer = web.send(method, to, all, body);
             if (answer.status() != 401 || again) {
                 return answer;
             }
             Optional<Challenge> challenge =
                     Challenge.parse(answer.header("WWW-Authenticate").orElse(null));
-            authorization =
-                    challenge.isPresent() ? tokens.answer(what, host, scope, challenge.get()) : Optional.empty();
+            authorization = challenge.isPresent() ? known.answer(what, host, scope, challenge.get()) : Optional.empty();
             if (authorization.isEmpty()) {
                 return answer;
             }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// How registries are reached.
 ///
@@ -13,11 +14,13 @@ import java.util.function.Predicate;
 /// @param plain whether a host is spoken to without TLS; those on this machine always are
 /// @param patience the timeout for connecting, and for each part of a response
 /// @param allowed whether a registry may be contacted, by the host in the names of its images
+/// @param routes read for each request, so that a change of settings applies at once
 public record RegistrySettings(
         Function<String, Optional<Login>> logins,
         Predicate<String> plain,
         Duration patience,
-        Predicate<String> allowed) {
+        Predicate<String> allowed,
+        Supplier<RegistryRoutes> routes) {
     /// No logins, a timeout of 30 seconds, and only registries on the loopback: others must be allowed explicitly.
     public static final RegistrySettings USUAL = new RegistrySettings(Map.of(), Set.of(), Duration.ofSeconds(30));
 
@@ -27,7 +30,13 @@ public record RegistrySettings(
                 host -> Optional.ofNullable(logins.get(host)),
                 Set.copyOf(plain)::contains,
                 patience,
-                RegistrySettings::isLoopback);
+                RegistrySettings::isLoopback,
+                () -> RegistryRoutes.DIRECT);
+    }
+
+    /// The same with one login for all registries.
+    RegistrySettings with(Login login) {
+        return new RegistrySettings(_ -> Optional.of(login), plain, patience, allowed, routes);
     }
 
     /// Whether a host is this machine, which nobody listens in on.

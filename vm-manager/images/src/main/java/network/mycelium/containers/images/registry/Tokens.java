@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.node.command.JsonText;
 
@@ -56,11 +57,13 @@ final class Tokens {
             throw new IOException("it requires an unsupported authentication scheme");
         }
         String service = challenge.values().getOrDefault("service", "");
-        var uri =
-                new StringBuilder(realm).append(realm.contains("?") ? "&" : "?").append("scope=");
-        uri.append(URLEncoder.encode(challenge.values().getOrDefault("scope", scope), UTF_8));
+        String wanted = challenge.values().getOrDefault("scope", scope);
+        var uri = new StringJoiner("&", realm + (realm.contains("?") ? "&" : "?"), "");
+        if (!wanted.isEmpty()) {
+            uri.add("scope=" + URLEncoder.encode(wanted, UTF_8));
+        }
         if (!service.isEmpty()) {
-            uri.append("&service=").append(URLEncoder.encode(service, UTF_8));
+            uri.add("service=" + URLEncoder.encode(service, UTF_8));
         }
         Map<String, String> headers =
                 login.map(known -> Map.of("Authorization", known.basic())).orElse(Map.of());

@@ -2,22 +2,33 @@ package network.mycelium.containers.images.registry;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.Authenticator;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
 
 /// Requests by the client that every Java has: `java.net.http` would be a module more in each node's runtime.
-/// Threading:
-/// any.
+/// Thread-safe.
 final class Web {
     private static final int MAX_REDIRECTS = 5;
     private static final int MAX_ERROR = 4096;
     private static final String AUTHORIZATION = "Authorization";
 
     private final RegistrySettings settings;
+    private final TrustedAuthorities authorities = new TrustedAuthorities();
 
     Web(RegistrySettings settings) {
         this.settings = settings;
@@ -27,6 +38,15 @@ final class Web {
     @FunctionalInterface
     interface Content {
         InputStream open() throws IOException;
+    }
+
+    /// A registry or its token service refused the credentials, or the lack of them.
+    static final class DeniedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DeniedException(String message) {
+            super(message);
+        }
     }
 
     /// What is sent with a request.
@@ -65,6 +85,10 @@ final class Web {
             }
         }
 
+        boolean isDenied() {
+            return status == 401 || status == 403;
+        }
+
         /// What went wrong, in its own words.
         IOException failure() throws IOException {
             byte[] text = new byte[0];
@@ -73,11 +97,13 @@ final class Web {
             }
             String said = RegistryErrors.read(text);
             String hint = switch (status) {
-                case 401, 403 -> "it denied access; give this node a login for the registry";
-                case 429 -> "it is rate limiting requests; wait, or give this node a login";
+                case 401, 403 -> "it denied access; check the image's name, and set credentials by `container login`";
+                case 407 -> "the proxy requires a valid user and password in its URL";
+                case 429 -> "it is rate limiting requests; wait, or set credentials by `container login`";
                 default -> "it answers " + status;
             };
-            return new IOException(said.isEmpty() ? hint : hint + " (" + said + ")");
+            String message = said.isEmpty() ? hint : hint + " (" + said + ")";
+            return isDenied() ? new DeniedException(message) : new IOException(message);
         }
 
         @Override
@@ -92,7 +118,7 @@ final class Web {
     Answer send(String method, URI to, Map<String, String> headers, Body body) throws IOException {
         URI at = to;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-            Answer answer = once(method, at, headers, body, sameHost(to, at));
+            Answer answer = withRetries(method, at, headers, body, sameHost(to, at));
             switch (answer.status()) {
                 case 301, 302, 303, 307, 308 -> {
                     at = answer.location();
@@ -111,6 +137,77 @@ final class Web {
                 && one.getRawAuthority().equals(other.getRawAuthority());
     }
 
+    private Answer withRetries(String method, URI to, Map<String, String> headers, Body body, boolean trusted)
+            throws IOException {
+        for (int retries = 0; ; retries++) {
+            Answer answer;
+            try {
+                answer = once(method, to, headers, body, trusted);
+            } catch (SSLHandshakeException e) {
+                throw e.getCause() instanceof CertificateException ? untrusted(to, e) : e;
+            }
+            Optional<Duration> delay =
+                    RetryPolicy.delay(answer.status(), answer.header("Retry-After"), retries, Instant.now());
+            if (delay.isEmpty()) {
+                return answer;
+            }
+            answer.close();
+            try {
+                Thread.sleep(delay.get());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted before a retry");
+            }
+        }
+    }
+
+    private static IOException untrusted(URI to, SSLHandshakeException failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return new IOException(
+                cause instanceof CertPathBuilderException
+                        ? "the certificate of %s is from an unknown authority; add that to the host's CAs or to the setting registry.ca.files"
+                                .formatted(to.getRawAuthority())
+                        : "the certificate of %s is invalid: %s".formatted(to.getRawAuthority(), cause.getMessage()),
+                failure);
+    }
+
+    private HttpURLConnection open(URI to) throws IOException {
+        RegistryRoutes routes;
+        try {
+            routes = settings.routes().get();
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        Optional<URI> proxy = routes.proxyFor(to);
+        HttpURLConnection connection = proxy.isPresent()
+                ? through(proxy.get(), to)
+                : (HttpURLConnection) to.toURL().openConnection();
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(authorities.sockets(routes.authorities()));
+        }
+        return connection;
+    }
+
+    private static HttpURLConnection through(URI proxy, URI to) throws IOException {
+        var address = InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort() < 0 ? 80 : proxy.getPort());
+        var connection = (HttpURLConnection) to.toURL().openConnection(new Proxy(Proxy.Type.HTTP, address));
+        if (proxy.getUserInfo() != null) {
+            String[] login = (proxy.getUserInfo() + (proxy.getUserInfo().contains(":") ? "" : ":")).split(":", 2);
+            connection.setAuthenticator(new Authenticator() {
+                @Override
+                protected PasswordAuthentication getPasswordAuthentication() {
+                    return getRequestorType() == RequestorType.PROXY
+                            ? new PasswordAuthentication(login[0], login[1].toCharArray())
+                            : null;
+                }
+            });
+        }
+        return connection;
+    }
+
     private Answer once(String method, URI to, Map<String, String> headers, Body body, boolean trusted)
             throws IOException {
         // Who is in between could read logins, and what is private.
@@ -119,7 +216,7 @@ final class Web {
             throw new IOException("%s does not use TLS; if that is intended, name the host in the settings"
                     .formatted(to.getRawAuthority()));
         }
-        var connection = (HttpURLConnection) to.toURL().openConnection();
+        HttpURLConnection connection = open(to);
         connection.setRequestMethod(method);
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);

@@ -28,6 +28,9 @@ final class BlobRequests {
     }
 
     Response answer(Request request, Reference reference, Digest digest) throws IOException, RegistryError {
+        if ("DELETE".equals(request.method())) {
+            return delete(digest);
+        }
         if (!"GET".equals(request.method()) && !"HEAD".equals(request.method())) {
             throw Registry.unsupported();
         }
@@ -47,6 +50,20 @@ final class BlobRequests {
         return Response.file(200, file, 0, size).with("Accept-Ranges", "bytes").with("Docker-Content-Digest", digest);
     }
 
+    private Response delete(Digest digest) throws IOException, RegistryError {
+        if (store.blob(digest).isEmpty()) {
+            throw unknown();
+        }
+        if (!store.removeUnused(digest)) {
+            throw new RegistryError(405, "DENIED", "An image uses this blob. Delete its manifest first.");
+        }
+        return Response.empty(202);
+    }
+
+    private static RegistryError unknown() {
+        return new RegistryError(404, "BLOB_UNKNOWN", "There is no such blob here.");
+    }
+
     private Path find(Reference reference, Digest digest) throws IOException, RegistryError {
         Optional<Path> here = store.blob(digest);
         if (here.isEmpty() && members.isPresent()) {
@@ -56,7 +73,7 @@ final class BlobRequests {
                 here = store.blob(digest);
             }
         }
-        return here.orElseThrow(() -> new RegistryError(404, "BLOB_UNKNOWN", "There is no such blob here."));
+        return here.orElseThrow(BlobRequests::unknown);
     }
 
     /// @param name of the upload, empty to begin one

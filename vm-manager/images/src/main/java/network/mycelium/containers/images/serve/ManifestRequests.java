@@ -41,17 +41,33 @@ final class ManifestRequests {
             }
             case "PUT" -> put(request, reference);
             case "DELETE" -> {
-                if (reference.digest().isPresent()) {
-                    // Other names may lead to it, and what none leads to goes by itself.
-                    throw Registry.unsupported();
-                }
-                if (!store.remove(reference)) {
+                if (!(reference.digest().isPresent() ? delete(reference) : store.remove(reference))) {
                     throw unknown(reference);
                 }
                 yield Response.empty(202);
             }
             default -> throw Registry.unsupported();
         };
+    }
+
+    /// Removes a manifest from a repository, with its tags there. Content that is deployed or in another image stays.
+    private boolean delete(Reference manifest) throws IOException {
+        Optional<Descriptor> image = store.described(manifest);
+        if (image.isEmpty()) {
+            return false;
+        }
+        Digest digest = image.get().digest();
+        Optional<Descriptor> subject = store.document(image.get()).subject();
+        if (subject.isPresent()) {
+            referrers.remove(manifest, subject.get().digest(), digest);
+        }
+        for (Named named : store.all()) {
+            if (Parts.isSame(named.reference(), manifest)
+                    && named.image().digest().equals(digest)) {
+                store.remove(named.reference());
+            }
+        }
+        return true;
     }
 
     private static RegistryError unknown(Reference reference) {
@@ -80,8 +96,9 @@ final class ManifestRequests {
         if (json.length > DocumentReader.MAX_DOCUMENT) {
             throw new RegistryError(413, "SIZE_INVALID", "An image's document has 4 MiB at most.");
         }
-        Digest digest = Digest.of(json);
-        if (!reference.digest().orElse(digest).equals(digest)) {
+        String asked = request.query().getOrDefault("digest", "");
+        Digest digest = reference.digest().orElse(asked.isEmpty() ? Digest.of(json) : Registry.digest(asked));
+        if (!digest.matches(json)) {
             throw new RegistryError(400, "DIGEST_INVALID", "The pushed content does not match its digest.");
         }
         Document document;
@@ -92,20 +109,20 @@ final class ManifestRequests {
         }
         if (document instanceof Document.Manifest) {
             for (Descriptor part : document.parts()) {
-                if (store.blob(part.digest()).isEmpty()) {
+                if (store.blob(part.digest()).isEmpty() && !MediaTypes.isForeign(part.mediaType())) {
                     throw new RegistryError(
                             404, "MANIFEST_BLOB_UNKNOWN", "Push the blob %s first.".formatted(part.digest()));
                 }
             }
         }
-        store.put(json);
+        store.put(json, digest);
         var image = new Descriptor(document.mediaType(), digest, json.length);
         store.name(reference, image, reference.digest().isEmpty());
         Response response = Response.empty(201)
                 .with("Location", "/v2/%s/manifests/%s".formatted(Parts.path(reference), digest))
                 .with("Docker-Content-Digest", digest);
-        if (document instanceof Document.Manifest manifest && manifest.subject().isPresent()) {
-            Digest subject = manifest.subject().get().digest();
+        if (document.subject().isPresent()) {
+            Digest subject = document.subject().get().digest();
             referrers.add(reference, subject, image);
             return response.with("OCI-Subject", subject);
         }

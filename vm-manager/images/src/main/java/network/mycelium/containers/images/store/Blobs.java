@@ -83,12 +83,12 @@ final class Blobs {
     boolean keep(Incoming blob, Digest expected) throws IOException {
         long size = blob.size();
         Digest digest = blob.finish();
-        if (!digest.equals(expected)) {
+        if (!(expected.isSha256() ? digest.equals(expected) : expected.matches(blob.file()))) {
             blob.discard();
             return false;
         }
-        AtomicFiles.move(blob.file(), folder.resolve(digest.hex()));
-        if (sizes.put(digest, size) != null) {
+        AtomicFiles.move(blob.file(), folder.resolve(expected.hex()));
+        if (sizes.put(expected, size) != null) {
             space.give(size);
         }
         return true;

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.model.Descriptor;
@@ -40,9 +41,11 @@ final class Collector {
     /// @return how many bytes that gave
     synchronized long collect() throws IOException {
         blobs.giveUp();
+        Set<String> subjects =
+                blobs.sizes().keySet().stream().map(Referrers::tag).collect(Collectors.toSet());
         for (Named named : names.all()) {
-            Optional<Digest> subject = subject(named);
-            if (subject.isPresent() && blobs.find(subject.get()).isEmpty()) {
+            if (Referrers.isName(named.reference())
+                    && !subjects.contains(named.reference().tag())) {
                 names.remove(named.reference());
             }
         }
@@ -113,6 +116,13 @@ final class Collector {
         return size;
     }
 
+    synchronized boolean removeUnused(Digest blob) throws IOException {
+        if (!reached().contains(blob)) {
+            remove(blob);
+        }
+        return blobs.find(blob).isEmpty();
+    }
+
     private Set<Digest> reached() throws IOException {
         Set<Digest> reached = new HashSet<>();
         for (Named named : names.all()) {
@@ -147,11 +157,5 @@ final class Collector {
                 LOG.log(System.Logger.Level.DEBUG, "{0} leads nowhere", blob.digest(), e);
             }
         }
-    }
-
-    /// By OCI's rule the tag of what speaks of an image is the image's digest.
-    private static Optional<Digest> subject(Named named) {
-        String tag = named.reference().tag();
-        return Referrers.isName(named.reference()) ? Optional.of(new Digest(tag.substring(7))) : Optional.empty();
     }
 }

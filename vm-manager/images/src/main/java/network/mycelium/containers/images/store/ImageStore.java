@@ -2,12 +2,9 @@ package network.mycelium.containers.images.store;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +18,7 @@ import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.unpack.LowerLayers;
 import network.mycelium.containers.images.unpack.Room;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.files.AtomicFiles;
@@ -101,6 +99,13 @@ public final class ImageStore {
         collector.discard(image);
     }
 
+    /// Removes a blob, unless an image has it or it is in use.
+    ///
+    /// @return whether it is gone
+    public boolean removeUnused(Digest blob) throws IOException {
+        return collector.removeUnused(blob);
+    }
+
     public List<Named> all() {
         return names.all();
     }
@@ -128,7 +133,11 @@ public final class ImageStore {
 
     /// Keeps a document.
     public Digest put(byte[] document) throws IOException {
-        Digest digest = Digest.of(document);
+        return put(document, Digest.of(document));
+    }
+
+    /// Keeps a document under a digest that it matches.
+    public Digest put(byte[] document, Digest digest) throws IOException {
         if (blobs.find(digest).isEmpty()) {
             Incoming blob = begin();
             try (blob) {
@@ -157,7 +166,7 @@ public final class ImageStore {
             throw new ImageFault("The document %s is larger than %d bytes.".formatted(digest, max));
         }
         byte[] bytes = Files.readAllBytes(file);
-        if (!Digest.of(bytes).equals(digest)) {
+        if (!digest.matches(bytes)) {
             blobs.remove(digest);
             throw new ImageFault(
                     "The document %s was damaged on the disk, and is gone now. Try again.".formatted(digest));
@@ -173,11 +182,7 @@ public final class ImageStore {
         if (file.isEmpty()) {
             return false;
         }
-        MessageDigest algorithm = Digest.algorithm();
-        try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), algorithm)) {
-            Files.copy(file.get(), out);
-        }
-        boolean sound = Digest.of(algorithm).equals(digest);
+        boolean sound = digest.matches(file.get());
         if (!sound) {
             blobs.remove(digest);
         }
@@ -227,13 +232,20 @@ public final class ImageStore {
     /// @param blob the layer's archive, which is here
     /// @param digest of the archive when it is not packed
     public Layer layer(Digest blob, Digest digest) throws IOException {
-        return locked(digest, () -> {
-            Optional<Layer> there = layers.find(digest);
+        return layer(blob, digest, digest, LowerLayers.NONE);
+    }
+
+    /// As [#layer(Digest, Digest)], for a layer whose content depends on the lower ones.
+    ///
+    /// @param key identifies the layer together with the lower ones
+    public Layer layer(Digest blob, Digest digest, Digest key, LowerLayers lower) throws IOException {
+        return locked(key, () -> {
+            Optional<Layer> there = layers.find(key);
             if (there.isPresent()) {
                 return there.get();
             }
             Path file = blobs.find(blob).orElseThrow(() -> new ImageFault("The layer %s is not here.".formatted(blob)));
-            return layers.unpack(file, digest);
+            return layers.unpack(file, digest, key, lower);
         });
     }
 

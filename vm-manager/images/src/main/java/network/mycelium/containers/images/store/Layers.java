@@ -1,7 +1,11 @@
 package network.mycelium.containers.images.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +18,8 @@ import java.util.Optional;
 import java.util.UUID;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.unpack.Compression;
+import network.mycelium.containers.images.unpack.LowerLayers;
 import network.mycelium.containers.images.unpack.Trees;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
@@ -79,6 +85,10 @@ final class Layers {
                     tree,
                     Long.parseLong(lines.get(1)),
                     Boolean.parseBoolean(lines.get(2)),
+                    lines.stream()
+                            .skip(3)
+                            .map(line -> URLDecoder.decode(line, UTF_8))
+                            .toList(),
                     Files.getLastModifiedTime(note).toInstant());
             layers.put(layer.digest(), layer);
             space.found(layer.bytes());
@@ -92,7 +102,7 @@ final class Layers {
     synchronized Optional<Layer> find(Digest digest) {
         Layer layer = layers.get(digest);
         if (layer != null) {
-            layer = new Layer(digest, layer.folder(), layer.bytes(), layer.opaque(), Instant.now());
+            layer = new Layer(digest, layer.folder(), layer.bytes(), layer.opaque(), layer.implied(), Instant.now());
             layers.put(digest, layer);
         }
         return Optional.ofNullable(layer);
@@ -117,34 +127,45 @@ final class Layers {
     }
 
     /// @param expected what the image's configuration says of the archive
-    Layer unpack(Path blob, Digest expected) throws IOException {
+    /// @param key by which the layer is found
+    Layer unpack(Path blob, Digest expected, Digest key, LowerLayers lower) throws IOException {
         Path tree = Files.createDirectory(scratch.resolve(UUID.randomUUID().toString()));
         long[] taken = new long[1];
         try (InputStream in = Files.newInputStream(blob)) {
-            var unpacked = Unpacker.unpack(in, Files.size(blob), tree, rules, bytes -> {
+            var unpacked = Unpacker.unpack(in, tree, lower, rules, bytes -> {
                 space.take(bytes);
                 taken[0] += bytes;
             });
-            if (!unpacked.digest().equals(expected)) {
-                throw new ImageFault("The image says that its layer unpacks to %s, but it is %s."
-                        .formatted(expected, unpacked.digest()));
+            Digest actual = expected.isSha256() ? unpacked.digest() : digest(blob, expected);
+            if (!actual.equals(expected)) {
+                throw new ImageFault(
+                        "The image says that its layer unpacks to %s, but it is %s.".formatted(expected, actual));
             }
-            String name = expected.hex().substring(0, NAME);
+            String name = key.hex().substring(0, NAME);
             // The note goes first, because a directory without one counts as incomplete.
-            AtomicFiles.write(
-                    folder.resolve(name + NOTE),
-                    "%s%n%d%n%b%n".formatted(expected, unpacked.bytes(), unpacked.opaque()));
+            var note = new StringBuilder("%s\n%d\n%b\n".formatted(key, unpacked.bytes(), unpacked.opaque()));
+            unpacked.implied()
+                    .forEach(implied ->
+                            note.append(URLEncoder.encode(implied, UTF_8)).append('\n'));
+            AtomicFiles.write(folder.resolve(name + NOTE), note.toString());
             Path place = folder.resolve(name);
             Files.move(tree, place, StandardCopyOption.ATOMIC_MOVE);
-            var layer = new Layer(expected, place, unpacked.bytes(), unpacked.opaque(), Instant.now());
+            var layer = new Layer(key, place, unpacked.bytes(), unpacked.opaque(), unpacked.implied(), Instant.now());
             synchronized (this) {
-                layers.put(expected, layer);
+                layers.put(key, layer);
             }
             return layer;
         } catch (IOException | RuntimeException e) {
             Trees.delete(tree);
             space.give(taken[0]);
             throw e;
+        }
+    }
+
+    private static Digest digest(Path blob, Digest like) throws IOException {
+        try (InputStream packed = Files.newInputStream(blob);
+                InputStream archive = Compression.unpacked(packed)) {
+            return like.recomputed(archive);
         }
     }
 

@@ -31,12 +31,17 @@ public final class Referrers {
 
     /// Where the index of what speaks of an image is.
     public static Reference name(Reference repository, Digest subject) {
-        return repository.tagged("sha256-" + subject.hex());
+        return repository.tagged(tag(subject));
+    }
+
+    /// The distribution specification cuts the hash to 64 digits.
+    static String tag(Digest subject) {
+        return subject.algorithmName() + "-" + subject.hex().substring(0, 64);
     }
 
     /// Whether this is the name of such an index.
     public static boolean isName(Reference reference) {
-        return reference.tag().matches("sha256-[0-9a-f]{64}");
+        return reference.tag().matches("sha(256|512)-[0-9a-f]{64}");
     }
 
     /// @return empty if nothing speaks of it here
@@ -62,32 +67,53 @@ public final class Referrers {
             throw new ImageFault("More than %d signatures and other artifacts refer to %s.".formatted(MAX, subject));
         }
         all.add(artifact);
+        replace(repository, subject, all);
+    }
+
+    /// Removes an artifact from the index of its subject.
+    public synchronized void remove(Reference repository, Digest subject, Digest artifact) throws IOException {
+        List<Descriptor> others = of(repository, subject).stream()
+                .filter(each -> !each.digest().equals(artifact))
+                .toList();
+        if (others.isEmpty()) {
+            store.remove(name(repository, subject));
+        } else {
+            replace(repository, subject, others);
+        }
+    }
+
+    private void replace(Reference repository, Digest subject, List<Descriptor> all) throws IOException {
         byte[] index = write(all, "");
         Digest digest = store.put(index);
         store.name(name(repository, subject), new Descriptor(MediaTypes.INDEX, digest, index.length), true);
     }
 
-    private static String kind(Document.Manifest manifest) {
-        return manifest.artifactType().isEmpty() ? manifest.config().mediaType() : manifest.artifactType();
+    private static String kind(Document document) {
+        return document.artifactType().isEmpty() && document instanceof Document.Manifest manifest
+                ? manifest.config().mediaType()
+                : document.artifactType();
     }
 
-    private static Map<String, Object> described(Descriptor artifact, Document.Manifest manifest) {
+    private static Map<String, Object> described(Descriptor artifact, Document document) {
         Map<String, Object> described = new LinkedHashMap<>();
         described.put("mediaType", artifact.mediaType());
         described.put("digest", artifact.digest().toString());
         described.put("size", artifact.size());
-        described.put("artifactType", kind(manifest));
-        described.put("annotations", manifest.annotations());
+        if (!kind(document).isEmpty()) {
+            described.put("artifactType", kind(document));
+        }
+        described.put("annotations", document.annotations());
         return described;
     }
 
     private byte[] write(List<Descriptor> artifacts, String type) throws IOException {
         List<Object> shown = new ArrayList<>();
         for (Descriptor each : artifacts) {
-            if (store.blob(each.digest()).isPresent()
-                    && store.document(each) instanceof Document.Manifest manifest
-                    && (type.isEmpty() || type.equals(kind(manifest)))) {
-                shown.add(described(each, manifest));
+            if (store.blob(each.digest()).isPresent()) {
+                Document document = store.document(each);
+                if (type.isEmpty() || type.equals(kind(document))) {
+                    shown.add(described(each, document));
+                }
             }
         }
         Map<String, Object> index = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package network.mycelium.containers.images.unpack;
 
-import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,42 +26,14 @@ public final class Compression {
         if (first >>> 16 == 0x1f8b) {
             return new BufferedInputStream(new GZIPInputStream(in, BUFFER), BUFFER);
         }
-        if (first == 0x28b52ffd) {
-            return new BufferedInputStream(new Zstd(in), BUFFER);
+        // A zstd stream may also begin with a skippable frame.
+        if (first == 0x28b52ffd || (first & 0xf0ffffff) == 0x502a4d18) {
+            return new BufferedInputStream(new ZstdStream(in), BUFFER);
         }
         if (first >>> 8 == 0x425a68 || first == 0xfd377a58) {
             throw new ImageFault(
                     "The layer is packed by bzip2 or xz, which images do not use. Pack it by gzip or zstd.");
         }
         return in;
-    }
-
-    /// The library throws what nobody expects where its input is damaged.
-    private static final class Zstd extends InputStream {
-        private final ZstdInputStream in;
-
-        private Zstd(InputStream packed) {
-            this.in = new ZstdInputStream(packed);
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            try {
-                return in.read(buffer, offset, length);
-            } catch (RuntimeException e) {
-                throw new ImageFault("The layer is damaged: it cannot be unpacked by zstd.", e);
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
-        }
     }
 }

@@ -32,6 +32,9 @@ final class Linux {
             LINKER.defaultLookup().findOrThrow("lsetxattr"),
             FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT),
             Linker.Option.captureCallState("errno"));
+    private static final MethodHandle GET = LINKER.downcallHandle(
+            LINKER.defaultLookup().findOrThrow("lgetxattr"),
+            FunctionDescriptor.of(JAVA_LONG, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG));
     /// By its number: the C library has the function itself since 2021 only.
     private static final MethodHandle MAKE = LINKER.downcallHandle(
             LINKER.defaultLookup().findOrThrow("syscall"),
@@ -53,6 +56,17 @@ final class Linux {
                         .formatted(file, (int) ERROR.get(state, 0L)));
             }
         } catch (IOException | RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IOException("A system call failed", e);
+        }
+    }
+
+    static boolean hasAttribute(Path file, String name) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment path = arena.allocateFrom(file.toString());
+            return (long) GET.invokeExact(path, arena.allocateFrom(name), MemorySegment.NULL, 0L) >= 0;
+        } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
             throw new IOException("A system call failed", e);

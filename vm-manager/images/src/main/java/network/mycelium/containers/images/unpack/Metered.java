@@ -37,9 +37,7 @@ final class Metered extends FilterInputStream {
             count += n;
         }
         if (count > max) {
-            throw new ImageFault(
-                    "The layer unpacks to more than %d MiB, which exceeds the limit for its compressed size."
-                            .formatted(max >> 20));
+            throw new ImageFault("The layer unpacks to more than %d MiB.".formatted(max >> 20));
         }
         return n;
     }

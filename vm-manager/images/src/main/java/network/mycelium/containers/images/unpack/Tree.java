@@ -11,25 +11,35 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mycelium.containers.images.model.ImageFault;
 
 /// The files of one layer while it is unpacked. Names are looked up as by a program whose root is the layer: no link
 /// and no name leads out. Nobody else writes there. Threading: one thread.
 final class Tree {
+    static final String OPAQUE = "trusted.overlay.opaque";
     private static final int MAX_LINKS = 40;
-    private static final String OPAQUE = "trusted.overlay.opaque";
 
     private final Path root;
     private final int maxFolders;
     /// The existing directories with their modification times, by path from the root. The root's path is empty.
     private final Map<String, Long> folders = new HashMap<>();
 
-    private boolean opaque;
+    /// The directories that have no entry of their own.
+    private final Set<String> implied = new TreeSet<>();
+    /// The directories in which nothing of the lower layers is visible.
+    private final Set<String> opaque = new HashSet<>();
 
-    Tree(Path root, int maxFolders) {
+    private final LowerLayers lower;
+
+    Tree(Path root, int maxFolders, LowerLayers lower) {
+        this.lower = lower;
         this.root = root;
         this.maxFolders = maxFolders;
         folders.put("", 0L);
@@ -37,7 +47,11 @@ final class Tree {
 
     /// Whether nothing of the layers below is to be seen.
     boolean isOpaque() {
-        return opaque;
+        return opaque.contains("");
+    }
+
+    List<String> implied() {
+        return implied.stream().filter(folders::containsKey).toList();
     }
 
     /// A name in its parts.
@@ -89,24 +103,58 @@ final class Tree {
                 continue;
             }
             String next = below(at, part);
-            if (!folders.containsKey(next) && Files.isSymbolicLink(path(next))) {
+            if (folders.containsKey(next)) {
+                at = next;
+                continue;
+            }
+            Optional<Path> there = visible(next);
+            if (there.filter(Files::isSymbolicLink).isPresent()) {
                 if (++links > MAX_LINKS) {
                     throw new ImageFault("The layer has links in \"%s\" that lead in circles.".formatted(name));
                 }
-                String target = Files.readSymbolicLink(path(next)).toString();
+                String target = Files.readSymbolicLink(there.get()).toString();
                 at = target.startsWith("/") ? "" : at;
                 List<String> parts = List.of(target.split("/"));
                 parts.reversed().forEach(ahead::push);
             } else {
-                folder(next);
+                imply(next, there.filter(Files::isDirectory));
                 at = next;
             }
         }
         return at;
     }
 
+    /// What this layer has at a place, or else the lower ones.
+    private Optional<Path> visible(String place) throws IOException {
+        if (Files.exists(path(place), LinkOption.NOFOLLOW_LINKS)) {
+            return Optional.of(path(place));
+        }
+        String folder = place;
+        do {
+            folder = above(folder);
+            if (opaque.contains(folder)) {
+                return Optional.empty();
+            }
+        } while (!folder.isEmpty());
+        return lower.find(place);
+    }
+
+    /// Overlayfs shows the owner and mode of the topmost directory, so it repeats those of the lower one.
+    private void imply(String place, Optional<Path> inherited) throws IOException {
+        folder(place);
+        implied.add(place);
+        Map<String, Object> permissions =
+                inherited.isPresent() ? LowerLayers.permissions(inherited.get()) : Map.of("mode", 0755);
+        for (String name : List.of("uid", "gid", "mode")) {
+            if (permissions.containsKey(name)) {
+                Files.setAttribute(path(place), "unix:" + name, permissions.get(name));
+            }
+        }
+    }
+
     /// Creates a directory if it does not exist.
     void folder(String place) throws IOException {
+        implied.remove(place);
         if (folders.containsKey(place)) {
             return;
         }
@@ -156,10 +204,9 @@ final class Tree {
 
     /// Hides the content that lower layers have in a directory.
     void hideBelow(String folder) throws IOException {
-        if (folder.isEmpty()) {
-            // Overlayfs always merges the roots, so the code that stacks the layers must omit the lower ones.
-            opaque = true;
-        } else if (!Linux.attribute(path(folder), OPAQUE, new byte[] {'y'})) {
+        opaque.add(folder);
+        // Overlayfs always merges the roots, so the code that stacks the layers must omit the lower ones.
+        if (!folder.isEmpty() && !Linux.attribute(path(folder), OPAQUE, new byte[] {'y'})) {
             throw new ImageFault("The file system of %s does not support extended attributes, which layers require."
                     .formatted(root));
         }

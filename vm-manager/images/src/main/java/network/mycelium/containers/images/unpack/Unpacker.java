@@ -26,6 +26,7 @@ public final class Unpacker {
     private static final String HIDES_ALL = ".wh..wh..opq";
     /// Of a file system; each file takes whole ones.
     private static final int PAGE = 4096;
+    private static final long MAX_TRAILER = 64L << 20;
     private static final int SETS_IDS = 06000;
     /// What the old field of an archive can hold, in the year 2242.
     private static final long MAX_TIME = (1L << 33) - 1;
@@ -42,33 +43,37 @@ public final class Unpacker {
     /// @param digest of the archive when it is not packed
     /// @param bytes that it takes on the disk, about
     /// @param opaque whether nothing of the layers below is to be seen
-    public record Unpacked(Digest digest, long bytes, boolean opaque) {}
+    /// @param implied the directories that the archive uses and has no entry for
+    public record Unpacked(Digest digest, long bytes, boolean opaque, List<String> implied) {}
 
-    private Unpacker(Path into, UnpackRules rules, Room room) throws IOException {
+    private Unpacker(Path into, LowerLayers lower, UnpackRules rules, Room room) throws IOException {
         this.rules = rules;
         this.room = room;
-        this.tree = new Tree(into, rules.folders());
+        this.tree = new Tree(into, rules.folders(), lower);
         this.root = Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
     }
 
     /// @param packed the layer as it is in the image
-    /// @param size how many bytes that is
+    /// @param lower resolves the directories that the archive has no entry for
     /// @param into an empty directory; a failure can leave files in it, but changes nothing outside of it
     /// @throws ImageFault if the layer is damaged, does what no layer may, or there is no room
-    public static Unpacked unpack(InputStream packed, long size, Path into, UnpackRules rules, Room room)
+    public static Unpacked unpack(InputStream packed, Path into, LowerLayers lower, UnpackRules rules, Room room)
             throws IOException {
-        long max = Math.min(rules.bytes(), Math.max(UnpackRules.FREE, size * rules.ratio()));
         long[] taken = new long[1];
-        var unpacker = new Unpacker(into, rules, bytes -> {
+        var unpacker = new Unpacker(into, lower, rules, bytes -> {
             room.take(bytes);
             taken[0] += bytes;
         });
         try (InputStream archive = Compression.unpacked(packed)) {
-            var metered = new Metered(archive, max);
+            var metered = new Metered(archive, rules.bytes());
             unpacker.all(new TarReader(metered));
             // The digest is of everything, and so of what stands behind the end.
-            metered.transferTo(OutputStream.nullOutputStream());
-            return new Unpacked(metered.digest(), taken[0], unpacker.tree.isOpaque());
+            for (long trailer = 0, skipped; (skipped = metered.skip(MAX_TRAILER)) > 0; trailer += skipped) {
+                if (trailer > MAX_TRAILER) {
+                    throw new ImageFault("The layer continues for more than 64 MiB after the end of its archive.");
+                }
+            }
+            return new Unpacked(metered.digest(), taken[0], unpacker.tree.isOpaque(), unpacker.tree.implied());
         } catch (InvalidPathException e) {
             throw new ImageFault(
                     "The layer has the name \"%s\", which this node cannot write. Start it with LANG=C.UTF-8."
@@ -117,13 +122,15 @@ public final class Unpacker {
     private void make(List<String> parts, TarEntry entry, TarReader archive) throws IOException {
         boolean device = entry.type() == TarEntry.Type.CHARACTER_DEVICE || entry.type() == TarEntry.Type.BLOCK_DEVICE;
         if (device) {
-            // Every container gets its own /dev, so these are never seen.
-            if (parts.size() > 1 && "dev".equals(parts.getFirst())) {
-                return;
+            // Only a deployment grants devices. The entry still replaces a lower file; every container has its own
+            // /dev.
+            if (root && !"dev".equals(parts.getFirst())) {
+                tree.hide(tree.place(parts));
             }
-            throw new ImageFault(
-                    "The layer has the device \"%s\". Devices are given to containers, not brought by images."
-                            .formatted(entry.name()));
+            return;
+        }
+        if (entry.size() > rules.bytes()) {
+            throw new ImageFault("The layer unpacks to more than %d MiB.".formatted(rules.bytes() >> 20));
         }
         room.take(PAGE + (entry.size() + PAGE - 1) / PAGE * PAGE);
         String place = tree.place(parts);

@@ -43,6 +43,8 @@ class RegistriesTest {
     private String host;
     private ImageStore store;
     private Fetcher fetcher;
+    private Registries registries;
+    private RegistryRoutes routes = RegistryRoutes.DIRECT;
 
     private static Descriptor layer() {
         new Random(1).nextBytes(BLOB);
@@ -55,13 +57,13 @@ class RegistriesTest {
         server.start();
         host = "127.0.0.1:" + server.getAddress().getPort();
         store = new ImageStore(home, 1 << 30, UnpackRules.USUAL);
-        fetcher = new Fetcher(
-                store,
-                List.of(new Registries(new RegistrySettings(
-                        name -> Optional.of(new Login("ann", "secret")).filter(login -> name.equals(host)),
-                        name -> false,
-                        Duration.ofSeconds(20),
-                        RegistrySettings::isLoopback))));
+        registries = new Registries(new RegistrySettings(
+                name -> Optional.of(new Login("ann", "secret")).filter(login -> name.equals(host)),
+                name -> false,
+                Duration.ofSeconds(20),
+                RegistrySettings::isLoopback,
+                () -> routes));
+        fetcher = new Fetcher(store, List.of(registries));
     }
 
     @AfterEach
@@ -194,6 +196,50 @@ class RegistriesTest {
         assertThatThrownBy(() -> fetcher.find(name()))
                 .hasMessageContaining("denied access")
                 .hasMessageContaining("(go  [2Jaway)");
+    }
+
+    @Test
+    void a_request_is_repeated_while_the_registry_is_busy() throws IOException {
+        on("/v2/a/web/blobs/", exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", "0");
+            send(exchange, List.of(429, 503, 200).get(requests.size() - 1), requests.size() < 3 ? new byte[0] : BLOB);
+        });
+        fetcher.fetch(name(), LAYER);
+        assertThat(store.blob(LAYER.digest())).isPresent();
+        assertThat(requests).hasSize(3);
+    }
+
+    @Test
+    void mirrors_are_asked_in_order_before_the_registry() throws IOException {
+        routes = RegistryRoutes.of(
+                List.of(host + "=" + host + "/empty", host + "=" + host + "/full"), "", List.of(), Map.of());
+        on("/v2/", exchange -> send(exchange, 404, new byte[0]));
+        on("/v2/full/a/web/blobs/", exchange -> send(exchange, 200, BLOB));
+        fetcher.fetch(name(), LAYER);
+        assertThat(registries.find(name())).isEmpty();
+        assertThat(requests)
+                .map(request -> request.split("/", -1)[2])
+                .containsExactly("empty", "full", "empty", "full", "a");
+    }
+
+    @Test
+    void credentials_are_tried_at_the_token_service() throws IOException {
+        on("/token", exchange -> {
+            boolean right =
+                    "Basic Ym9iOnJpZ2h0".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            send(exchange, right ? 200 : 401, "{\"token\":\"t1\"}".getBytes(UTF_8));
+        });
+        on("/v2/", exchange -> {
+            exchange.getResponseHeaders()
+                    .set("WWW-Authenticate", "Bearer realm=\"http://%s/token\",service=\"reg\"".formatted(host));
+            send(exchange, exchange.getRequestHeaders().containsKey("Authorization") ? 200 : 401, new byte[0]);
+        });
+        assertThat(registries.accepts(host, new Login("bob", "right"))).isTrue();
+        assertThat(registries.accepts(host, new Login("bob", "wrong"))).isFalse();
+        assertThat(requests.get(1)).startsWith("/token?service=reg ");
+        for (String alias : List.of("https://index.docker.io/v1/", "registry-1.docker.io", "docker.io")) {
+            assertThat(Reference.registry(alias)).isEqualTo("docker.io");
+        }
     }
 
     @Test

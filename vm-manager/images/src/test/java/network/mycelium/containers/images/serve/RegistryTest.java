@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.images.document.MediaTypes;
@@ -130,7 +131,7 @@ class RegistryTest {
         assertThat(send("PUT", "/v2/a/web/manifests/x", new byte[5 << 20]).status())
                 .isEqualTo(413);
         assertThat(send("GET", "/v2/a/../../etc/passwd").status()).isEqualTo(404);
-        assertThat(send("DELETE", "/v2/a/web/blobs/" + absent).status()).isEqualTo(405);
+        assertThat(send("DELETE", "/v2/a/web/blobs/" + absent).status()).isEqualTo(404);
     }
 
     @Test
@@ -167,5 +168,59 @@ class RegistryTest {
                 .contains(Digest.of(note).toString());
         assertThat(text(send("GET", all + "?artifactType=x"))).contains("\"manifests\":[]");
         assertThat(text(send("GET", "/v2/a/web/referrers/" + DIGEST))).contains("\"manifests\":[]");
+    }
+
+    @Test
+    void an_index_may_refer_to_an_image_until_it_is_deleted() throws IOException {
+        byte[] index = """
+                {"schemaVersion":2,"manifests":[],"artifactType":"a/c",
+                 "subject":{"mediaType":"%s","digest":"%s","size":10}}""".formatted(MediaTypes.MANIFEST, DIGEST).getBytes(UTF_8);
+        String address = "/v2/a/web/manifests/" + Digest.of(index);
+        assertThat(send("PUT", address, index).headers()).containsEntry("OCI-Subject", DIGEST.toString());
+        String referrers = "/v2/a/web/referrers/" + DIGEST;
+        assertThat(text(send("GET", referrers + "?artifactType=a/c")))
+                .contains(Digest.of(index).toString());
+
+        assertThat(send("DELETE", address).status()).isEqualTo(202);
+        assertThat(text(send("GET", referrers))).contains("\"manifests\":[]");
+        assertThat(send("GET", address).status()).isEqualTo(404);
+        assertThat(send("DELETE", address).status()).isEqualTo(404);
+    }
+
+    @Test
+    void deleting_a_manifest_removes_its_tags_and_leaves_other_repositories_whole() {
+        push();
+        String blob = "/v2/a/web/blobs/" + DIGEST;
+        assertThat(send("DELETE", blob).status()).isEqualTo(202);
+        assertThat(send("GET", blob).status()).isEqualTo(404);
+
+        push();
+        List.of("a/web/manifests/1", "a/web/manifests/2", "b/manifests/1")
+                .forEach(tag -> send("PUT", "/v2/" + tag, manifest("")));
+        assertThat(send("DELETE", "/v2/a/web/manifests/" + Digest.of(manifest("")))
+                        .status())
+                .isEqualTo(202);
+        assertThat(send("GET", "/v2/a/web/tags/list").status()).isEqualTo(404);
+        assertThat(send("GET", "/v2/b/manifests/1").status()).isEqualTo(200);
+        assertThat(send("DELETE", blob).status()).isEqualTo(405);
+        assertThat(send("GET", blob).status()).isEqualTo(200);
+    }
+
+    @Test
+    void content_may_be_named_by_sha512_and_foreign_layers_need_not_be_pushed() throws IOException {
+        var sha512 = new Digest("0".repeat(128));
+        Digest config = sha512.recomputed(new ByteArrayInputStream(BLOB));
+        assertThat(config.toString()).startsWith("sha512:bb96c2fc40d2d546");
+        assertThat(send("POST", UPLOADS + "?digest=" + sha512, BLOB).status()).isEqualTo(400);
+        assertThat(send("POST", UPLOADS + "?digest=" + config, BLOB).status()).isEqualTo(201);
+        byte[] json = """
+                {"schemaVersion":2,"config":{"mediaType":"c/d","digest":"%s","size":10},"layers":[{"digest":"%s",
+                 "mediaType":"application/vnd.oci.image.layer.nondistributable.v1.tar+gzip","size":5}]}""".formatted(config, sha512).getBytes(UTF_8);
+        Digest manifest = sha512.recomputed(new ByteArrayInputStream(json));
+        assertThat(send("PUT", "/v2/a/manifests/" + manifest, json).status()).isEqualTo(201);
+        assertThat(send("GET", "/v2/a/manifests/" + manifest).headers())
+                .containsEntry("Docker-Content-Digest", manifest.toString());
+        assertThat(text(send("GET", "/v2/a/blobs/" + config))).isEqualTo("0123456789");
+        assertThat(send("GET", "/v2/a/blobs/sha256:" + config.hex()).status()).isEqualTo(400);
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import network.mycelium.containers.images.TestLayouts;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Layers are unpacked as overlayfs wants them, and none gets out of its folder.
 class UnpackerTest {
-    private static final UnpackRules FEW = new UnpackRules(100, 20, 1L << 30, 200, false);
+    private static final UnpackRules FEW = new UnpackRules(100, 20, 1L << 30, false);
 
     @TempDir
     Path home;
@@ -38,7 +39,7 @@ class UnpackerTest {
     }
 
     private Unpacker.Unpacked unpack(byte[] archive, UnpackRules rules) throws IOException {
-        return Unpacker.unpack(new ByteArrayInputStream(archive), archive.length, layer, rules, bytes -> {});
+        return Unpacker.unpack(new ByteArrayInputStream(archive), layer, LowerLayers.NONE, rules, bytes -> {});
     }
 
     private Unpacker.Unpacked unpack(TarMaker archive) throws IOException {
@@ -139,9 +140,14 @@ class UnpackerTest {
     }
 
     @Test
-    void devices_are_refused_but_for_those_nobody_sees() throws IOException {
-        refused(new TarMaker().device("etc/null"), "device");
-        unpack(new TarMaker().device("dev/null"));
+    void devices_are_left_out() throws IOException {
+        unpack(new TarMaker().device("etc/null").device("dev/null").file("etc/a", "x"));
+        assertThat(layer.resolve("etc/a")).hasContent("x");
+        if (Files.exists(layer.resolve("etc/null"))) {
+            assertThat(Files.getAttribute(layer.resolve("etc/null"), "unix:rdev"))
+                    .as("a whiteout")
+                    .isEqualTo(0L);
+        }
         assertThat(layer.resolve("dev/null")).doesNotExist();
     }
 
@@ -154,26 +160,48 @@ class UnpackerTest {
         refused(many, "more than 100 files");
         refused(new TarMaker().folder("a/b/c/d/e/f/g/h/i/j/k/l/m/n/o/p/q/r/s/t/u"), "more than 20 directories");
 
+        refused(
+                new TarMaker()
+                        .entry('0', "zeros", "", new byte[0], 0644, header -> TarMaker.put(header, 124, "77777777777")),
+                "more than 1024 MiB");
+        assertThatThrownBy(() -> unpack(gzipWithZeros(new TarMaker().bytes()), FEW))
+                .hasMessageContaining("after the end of its archive");
+    }
+
+    /// Appends 80 MiB.
+    private static byte[] gzipWithZeros(byte[] beginning) throws IOException {
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
-            out.write(
-                    new TarMaker()
-                            .entry(
-                                    '0',
-                                    "zeros",
-                                    "",
-                                    new byte[0],
-                                    0644,
-                                    header -> TarMaker.put(header, 124, "77777777777"))
-                            .bytes(),
-                    0,
-                    512);
+            out.write(beginning);
             for (int i = 0; i < 80; i++) {
                 out.write(new byte[1 << 20]);
             }
         }
-        assertThatThrownBy(() -> unpack(packed.toByteArray(), FEW))
-                .hasMessageContaining("exceeds the limit for its compressed size");
+        return packed.toByteArray();
+    }
+
+    @Test
+    void a_file_of_zeros_is_limited_only_by_the_quota() throws IOException {
+        byte[] packed = gzipWithZeros(new TarMaker()
+                .entry('0', "zeros", "", new byte[0], 0644, header -> TarMaker.put(header, 124, "00500000000"))
+                .bytes());
+        unpack(packed, FEW);
+        assertThat(layer.resolve("zeros")).hasSize(80 << 20);
+    }
+
+    @Test
+    void zstd_may_have_several_frames_skippable_ones_and_a_large_window() throws Exception {
+        TestLayouts.need("zstd");
+        byte[] archive = new TarMaker().file("a", "hello".repeat(100_000)).bytes();
+        Path tar = Files.write(home.resolve("tar"), archive);
+        TestLayouts.run("sh", "-c", """
+                skip() { printf '\\120\\052\\115\\030\\002\\000\\000\\000ab'; }
+                { skip; head -c 700 "$0" | zstd; skip; tail -c +701 "$0" | zstd --long=27; skip; } >"$0.zst"
+                """, tar);
+        byte[] packed = Files.readAllBytes(home.resolve("tar.zst"));
+        assertThat(unpack(packed, FEW).digest()).isEqualTo(Digest.of(archive));
+        assertThatThrownBy(() -> unpack(Arrays.copyOf(packed, packed.length - 12), FEW))
+                .hasMessageContaining("ends inside a zstd frame");
     }
 
     @Test

@@ -1,0 +1,111 @@
+package network.mycelium.containers.images.registry;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import network.mycelium.containers.images.TestLayouts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A registry with its own certificate authority, behind a proxy. Only the proxy knows where the registry is.
+class PrivateRegistryTest {
+    private static final String HOST = "registry.invalid";
+    private static final Login LOGIN = new Login("ann", "secret");
+
+    @TempDir
+    Path home;
+
+    private final List<String> tunnels = new CopyOnWriteArrayList<>();
+
+    @Test
+    void it_is_reached_through_the_proxy_once_its_authority_is_trusted() throws Exception {
+        Path trusted = Files.createDirectory(home.resolve("trusted"));
+        HttpsServer server = registry();
+        try (var proxy = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Thread.ofVirtual().start(() -> serve(proxy, server.getAddress()));
+            var routes = RegistryRoutes.of(
+                    List.of(), "127.0.0.1:" + proxy.getLocalPort(), List.of(trusted.toString()), Map.of());
+            var registries = new Registries(new RegistrySettings(
+                    _ -> Optional.empty(), _ -> false, Duration.ofMinutes(1), _ -> true, () -> routes));
+            assertThatIOException()
+                    .isThrownBy(() -> registries.accepts(HOST, LOGIN))
+                    .withMessageContaining("registry.invalid is from an unknown authority")
+                    .withMessageContaining("registry.ca.files");
+
+            String certificate = Files.readString(home.resolve("cert.pem")).replace("\n", "\r\n");
+            Files.writeString(trusted.resolve("own.crt"), "\ufeff# Our CA\r\n" + certificate);
+            assertThat(registries.accepts(HOST, LOGIN)).isTrue();
+            assertThatIOException()
+                    .isThrownBy(() -> registries.accepts("other.invalid", LOGIN))
+                    .withMessageContaining("the certificate of other.invalid is invalid");
+            assertThat(tunnels).contains("CONNECT registry.invalid:443 HTTP/1.1");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private HttpsServer registry() throws Exception {
+        TestLayouts.need("openssl");
+        TestLayouts.run("sh", "-c", """
+                cd "$0" && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test \
+                -addext subjectAltName=DNS:$1 -keyout key.pem -out cert.pem &&
+                openssl pkcs12 -export -in cert.pem -inkey key.pem -passout pass:test -out keys.p12""", home, HOST);
+        char[] password = "test".toCharArray();
+        var keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(KeyStore.getInstance(home.resolve("keys.p12").toFile(), password), password);
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.createContext("/v2/", exchange -> {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        server.start();
+        return server;
+    }
+
+    private void serve(ServerSocket proxy, InetSocketAddress target) {
+        while (!proxy.isClosed()) {
+            try {
+                Socket client = proxy.accept();
+                var head = new BufferedReader(new InputStreamReader(client.getInputStream(), US_ASCII));
+                tunnels.addAll(head.lines().takeWhile(line -> !line.isEmpty()).toList());
+                var server = new Socket(target.getAddress(), target.getPort());
+                client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(US_ASCII));
+                Thread.ofVirtual().start(() -> copy(client, server));
+                Thread.ofVirtual().start(() -> copy(server, client));
+            } catch (IOException e) {
+                tunnels.add(e.toString());
+            }
+        }
+    }
+
+    private void copy(Socket from, Socket to) {
+        try (to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException e) {
+            tunnels.add(e.toString());
+        }
+    }
+}
