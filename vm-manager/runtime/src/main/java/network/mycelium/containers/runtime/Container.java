@@ -88,7 +88,7 @@ public interface Container {
     /// Returns when it has ended. It is not restarted.
     void stop() throws RuntimeFault;
 
-    /// Kills the program without a grace period, and does not wait.
+    /// Kills the program without a grace period, and does not wait. It is not restarted.
     default void kill() {
         long process = pid();
         if (process > 0) {

@@ -366,6 +366,11 @@ final class Lifecycle {
         }
     }
 
+    synchronized void forbidRestarts() {
+        wanted = false;
+        notifyAll();
+    }
+
     void stop() throws RuntimeFault {
         Supervised last;
         synchronized (this) {

@@ -153,6 +153,12 @@ final class Managed implements Container {
     }
 
     @Override
+    public void kill() {
+        life.forbidRestarts();
+        Container.super.kill();
+    }
+
+    @Override
     public void remove() throws RuntimeFault {
         life.remove();
         removed.accept(this);

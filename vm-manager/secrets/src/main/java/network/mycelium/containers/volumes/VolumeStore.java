@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -87,6 +88,10 @@ public final class VolumeStore {
                     Encryption.unlock(mounted, data, key.get(), volume.resolve(KEY));
                 }
                 Files.createDirectories(data);
+                if (isNew) {
+                    // The mode must not depend on the node's umask.
+                    Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
+                }
                 done = true;
             } finally {
                 if (!done) {

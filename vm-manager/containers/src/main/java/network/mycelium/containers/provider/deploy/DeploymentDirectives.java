@@ -80,6 +80,12 @@ public final class DeploymentDirectives {
         return before != null && standing(before).deployment().image().equals(deployment.image());
     }
 
+    /// Whether any container of a deployment of that name runs this image already.
+    boolean uses(Deployment deployment, String image) {
+        Directive before = all().get(deployment.instance());
+        return before != null && standing(before).deployment().images().contains(image);
+    }
+
     /// The document of a VM.
     ///
     /// @throws IllegalArgumentException if no VM is deployed under that name

@@ -40,6 +40,7 @@ public final class DeploymentParts implements DesiredKind {
             "revision",
             Document.IMAGE_VOLUMES,
             Document.IMAGE_HEALTH,
+            Document.IMAGE_PORTS,
             Machine.Assigned.FIELD);
 
     private final Director director;
@@ -125,7 +126,8 @@ public final class DeploymentParts implements DesiredKind {
         Optional<Map<String, Object>> before = read.map(directive -> fields(directing.standing(directive)));
         Map<String, Object> said = said(part, fields);
         before.ifPresent(old -> keepImage(said, old));
-        for (String field : List.of(Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH)) {
+        before.ifPresent(old -> CompanionImages.keep(said, old));
+        for (String field : List.of(Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH, Document.IMAGE_PORTS)) {
             read.map(directive -> directing.standing(directive).fields())
                     .filter(old -> old.get(IMAGE).equals(said.get(IMAGE)) && old.containsKey(field))
                     .ifPresent(old -> said.put(field, old.get(field)));

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.Image;
 import network.mycelium.containers.images.Resolved;
@@ -54,10 +55,27 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
             // Its driver decides what the image means.
             return document;
         }
-        Reference reference = Reference.parse(document.deployment().image());
-        if (!again && reference.digest().isPresent() && directing.isDeployed(document.deployment())) {
+        return pinMain(pinCompanions(document), again);
+    }
+
+    private Document pinCompanions(Document document) throws ImageFault {
+        Map<String, String> pinned = new TreeMap<>();
+        for (Companion each : document.deployment().pod().companions()) {
+            Reference reference = Reference.parse(each.image());
+            boolean isPinned = reference.digest().isPresent() && directing.uses(document.deployment(), each.image());
+            if (!isPinned && !pinned.containsKey(each.image())) {
+                pinned.put(each.image(), resolve(reference).reference().familiar());
+            }
+        }
+        if (pinned.isEmpty()) {
             return document;
         }
+        Map<String, Object> fields = new LinkedHashMap<>(document.fields());
+        CompanionImages.replace(fields, image -> pinned.getOrDefault(image, image));
+        return directing.changed(fields, true);
+    }
+
+    private Image resolve(Reference reference) throws ImageFault {
         Resolved found = engine.images().renew(reference, Platform.here());
         if (found.isSuspect()) {
             warnings.warn(found.warning().orElseThrow());
@@ -68,11 +86,18 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         if (fetches) {
             engine.images().fetchLayers(image);
         }
+        return image;
+    }
+
+    private Document pinMain(Document document, boolean again) throws ImageFault {
+        Reference reference = Reference.parse(document.deployment().image());
+        if (!again && reference.digest().isPresent() && directing.isDeployed(document.deployment())) {
+            return document;
+        }
+        Image image = resolve(reference);
         Map<String, Object> fields = new LinkedHashMap<>(document.fields());
         fields.put("image", image.reference().familiar());
-        if (!fields.containsKey("ports")) {
-            fields.put("ports", image.config().ports());
-        }
+        ExposedPorts.apply(fields, image.config().ports());
         fields.remove(Document.IMAGE_VOLUMES);
         if (!image.config().volumes().isEmpty()
                 && document.deployment().machine().isEmpty()) {

@@ -20,7 +20,9 @@ record Claims(Resources resources, Fencing fencing) {
     /// @throws UnfitException if there is no room, with both numbers
     void reserve(Deployment deployment, CleanupStack ends) throws UnfitException {
         Map<Resource, Long> amounts = new EnumMap<>(Resource.class);
-        amounts.put(Resource.MEMORY, deployment.requests().memoryMiB() << 20);
+        if (deployment.requests().memoryMiB() > 0) {
+            amounts.put(Resource.MEMORY, deployment.requests().memoryMiB() << 20);
+        }
         long thousandths = Math.round(deployment.requests().processors() * 1000);
         if (thousandths > 0) {
             amounts.put(Resource.PROCESSORS, thousandths);
@@ -30,6 +32,9 @@ record Claims(Resources resources, Fencing fencing) {
                 .count();
         if (gpus > 0) {
             amounts.put(Resource.GPUS, gpus);
+        }
+        if (amounts.isEmpty()) {
+            return;
         }
         try {
             ends.add(resources.reserve("container " + deployment.instance(), amounts));

@@ -3,14 +3,13 @@ package network.mycelium.containers.provider.driver;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.component.fence.Fencing;
+import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.document.Document;
@@ -18,9 +17,9 @@ import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
 import network.mycelium.containers.images.Image;
 import network.mycelium.containers.images.Unpacked;
+import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.network.bridge.Attachment;
-import network.mycelium.containers.network.dns.DnsSettings;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.secret.GivenValues;
@@ -30,6 +29,7 @@ import network.mycelium.containers.provider.volume.Held;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.containers.runtime.oci.InitProgram;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.node.resources.Resources;
@@ -42,7 +42,6 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = {TaskDriver.class, ContainerDriver.class})
 public final class ContainerDriver implements RuntimeDriver {
     private static final Logger LOG = System.getLogger(ContainerDriver.class.getName());
-    private static final int DNS = 53;
 
     private final Engine engine;
     private final Claims claims;
@@ -78,31 +77,41 @@ public final class ContainerDriver implements RuntimeDriver {
         boolean done = false;
         try {
             claims.reserve(deployment, ends);
-            Image image = context.interruptibly(() -> image(deployment));
-            Unpacked unpacked =
-                    ends.add(context.interruptibly(() -> engine.images().unpack(image)));
+            requireInit(deployment);
+            Map<String, LocalImage> images = new HashMap<>();
+            for (String name : deployment.images()) {
+                Image found = context.interruptibly(() -> image(name));
+                Unpacked unpacked =
+                        ends.add(context.interruptibly(() -> engine.images().unpack(found)));
+                images.put(name, new LocalImage(found.config(), unpacked.layers()));
+            }
+            LocalImage image = images.get(deployment.image());
             String id = Specs.id(deployment, number);
-            Held held = ends.add(context.interruptibly(() -> hold(deployment, unpacked.layers())));
+            Held held = ends.add(context.interruptibly(() -> hold(deployment, image.layers())));
             Handed handed = ends.add(values.hand(deployment, id, changed));
             Attachment place = ends.add(parts.network().attach(id));
-            List<Mount> mounts = new ArrayList<>(held.mounts());
-            mounts.addAll(handed.mounts());
-            mounts.addAll(names(deployment, number, id, place, ends));
-            Container container = start(
-                    parts,
-                    Specs.of(
-                            deployment,
-                            document,
-                            image.config(),
-                            unpacked.layers(),
-                            new Specs.Surroundings(
-                                    number,
-                                    place.address(),
-                                    engine.node(),
-                                    place.namespace(),
-                                    handed.environment(),
-                                    mounts,
-                                    claims.fenceFile(deployment))));
+            ReplicaFiles files = ends.add(ReplicaFiles.of(engine.home(), id));
+            List<Mount> common = new ArrayList<>(files.names(deployment, number, place, engine.domain()));
+            common.addAll(handed.mounts());
+            var mounts = new PodMounts(deployment, held.mounts(), common, files);
+            var around = new Specs.Surroundings(
+                    number,
+                    place.address(),
+                    engine.node(),
+                    place.namespace(),
+                    handed.environment(),
+                    mounts.main(),
+                    claims.fenceFile(deployment));
+            ContainerSpec main = Specs.of(deployment, document, image.config(), image.layers(), around);
+            List<ContainerSpec> companions = new ArrayList<>();
+            for (Companion each : deployment.pod().companions()) {
+                LocalImage own = images.get(each.image());
+                companions.add(
+                        Specs.of(deployment, each, own.config(), own.layers(), around.with(mounts.of(each.mounts()))));
+            }
+            Container container = companions.isEmpty()
+                    ? start(parts, main)
+                    : PodContainer.start(parts.runtime()::start, companions, main);
             ends.add(container::remove);
             changed.signal(container);
             done = true;
@@ -114,8 +123,20 @@ public final class ContainerDriver implements RuntimeDriver {
         }
     }
 
-    private Image image(Deployment deployment) throws IOException {
-        var reference = network.mycelium.containers.images.model.Reference.parse(deployment.image());
+    private record LocalImage(ImageConfig config, List<Path> layers) {}
+
+    private static void requireInit(Deployment deployment) throws UnfitException {
+        try {
+            if (deployment.pod().sandbox().init()) {
+                InitProgram.find();
+            }
+        } catch (RuntimeFault e) {
+            throw new UnfitException(e.getMessage(), e);
+        }
+    }
+
+    private Image image(String name) throws IOException {
+        var reference = network.mycelium.containers.images.model.Reference.parse(name);
         return engine.images().find(reference, Platform.here());
     }
 
@@ -140,11 +161,17 @@ public final class ContainerDriver implements RuntimeDriver {
     }
 
     @Override
-    public RuntimeTask adopt(Container container, Deployment deployment, Runnable restart) throws Exception {
+    public RuntimeTask adopt(Container main, Deployment deployment, Runnable restart) throws Exception {
+        Engine.Parts parts = engine.parts();
+        List<Container> companions = parts.runtime().found().stream()
+                .filter(each -> main.id().equals(each.labels().get(PodContainer.POD)))
+                .toList();
+        Container container = companions.isEmpty() ? main : PodContainer.adopt(companions, main);
         var changed = new GivenChanges(deployment, restart);
         changed.signal(container);
-        Engine.Parts parts = engine.parts();
         var ends = new CleanupStack();
+        ends.add(ReplicaFiles.of(engine.home(), main.id()));
+        companions.forEach(each -> engine.adopted(each.id()).ifPresent(ends::add));
         ends.add(container::remove);
         boolean done = false;
         try {
@@ -156,6 +183,9 @@ public final class ContainerDriver implements RuntimeDriver {
             engine.adopted(container.id()).ifPresent(ends::add);
             if (container.state() == Container.State.ENDED) {
                 throw new IOException(container.id() + " exited with the node's process");
+            }
+            if (companions.size() < deployment.pod().companions().size()) {
+                throw new IOException(container.id() + " lacks an init container or a sidecar");
             }
             ends.add(volumes.adopt(deployment));
             ends.add(values.hand(deployment, container.id(), changed));
@@ -177,34 +207,5 @@ public final class ContainerDriver implements RuntimeDriver {
                 ends.close();
             }
         }
-    }
-
-    /// How the program finds others by their names, and itself.
-    private List<Mount> names(Deployment deployment, int number, String id, Attachment place, CleanupStack ends)
-            throws IOException {
-        Path folder = engine.home().resolve("names").resolve(id);
-        Files.createDirectories(folder);
-        ends.add(() -> {
-            for (String file : List.of("resolv.conf", "hosts", "hostname")) {
-                Files.deleteIfExists(folder.resolve(file));
-            }
-            Files.deleteIfExists(folder);
-        });
-        String name = deployment.replicaName(number);
-        Map<String, String> files = new HashMap<>();
-        files.put(
-                "resolv.conf",
-                new DnsSettings(new InetSocketAddress(place.gateway(), DNS), engine.domain(), List.of())
-                        .resolvConf(deployment.namespace()));
-        files.put(
-                "hosts",
-                "127.0.0.1 localhost\n%s %s\n".formatted(place.address().getHostAddress(), name));
-        files.put("hostname", name + "\n");
-        List<Mount> mounts = new ArrayList<>();
-        for (var file : files.entrySet()) {
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
-            mounts.add(new Mount(folder.resolve(file.getKey()), "/etc/" + file.getKey(), true, false));
-        }
-        return mounts;
     }
 }

@@ -10,15 +10,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Program;
+import network.mycelium.containers.core.Resources;
+import network.mycelium.containers.core.Sandbox;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.provider.ContainerId;
+import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Health;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.containers.runtime.spec.Options;
+import network.mycelium.containers.runtime.spec.Probes;
 import network.mycelium.containers.runtime.spec.Restart;
 import network.mycelium.containers.runtime.spec.Security;
 
@@ -28,6 +35,11 @@ public final class Specs {
     static final String INSTANCE = "mycelium.instance";
     public static final String DOCUMENT = "mycelium.document";
     static final String NUMBER = "mycelium.number";
+
+    private static final int LONGEST_ID = 63;
+    /// As in Docker, any user may listen on any port, and may ping.
+    private static final Map<String, String> SYSCTLS =
+            Map.of("net.ipv4.ip_unprivileged_port_start", "0", "net.ipv4.ping_group_range", "0 2147483647");
 
     private Specs() {}
 
@@ -47,36 +59,90 @@ public final class Specs {
             Path namespace,
             Map<String, String> given,
             List<Mount> mounts,
-            Optional<Path> fence) {}
+            Optional<Path> fence) {
+        Surroundings with(List<Mount> others) {
+            return new Surroundings(number, address, node, namespace, given, others, fence);
+        }
+    }
 
     static ContainerSpec of(
             Deployment deployment, String document, ImageConfig image, List<Path> layers, Surroundings around) {
-        Program program = deployment.program();
-        var spec = ContainerSpec.of(id(deployment, around.number()), layers, command(program, image))
-                .hostname(deployment.replicaName(around.number()))
-                .environment(environment(deployment, image, around))
-                .directory(otherwise(program.directory(), image.directory()))
-                .user(otherwise(program.user(), image.user()))
-                .limits(new Limits(
-                        deployment.resources().memoryMiB() << 20,
-                        deployment.resources().processors(),
-                        deployment.resources().processes(),
-                        deployment.resources().devices()))
-                .mounts(around.mounts())
-                .networkNamespace(around.namespace())
+        var spec = common(id(deployment, around.number()), deployment, deployment.program(), image, layers, around)
+                .limits(limits(deployment.resources()))
                 .labels(Map.of(
                         INSTANCE, deployment.instance(), DOCUMENT, document, NUMBER, Integer.toString(around.number())))
-                .security(security(deployment.security()))
                 .restart(restart(deployment))
+                .probes(probes(deployment.pod().probes(), around.address()))
+                .options(options(deployment.pod().sandbox(), deployment.pod().preStop()));
+        deployment.health().ifPresent(health -> spec.health(health(health, around.address())));
+        return spec.build();
+    }
+
+    /// An init container or a sidecar. Its ID begins with that of the main container.
+    static ContainerSpec of(
+            Deployment deployment, Companion companion, ImageConfig image, List<Path> layers, Surroundings around) {
+        String pod = id(deployment, around.number());
+        String id = pod + "-" + companion.name();
+        if (id.length() > LONGEST_ID) {
+            id = pod + "--" + deployment.pod().companions().indexOf(companion);
+        }
+        boolean isInit = deployment.pod().initContainers().contains(companion);
+        Restart retry = deployment.restart() == Deployment.Restart.NEVER ? Restart.NO : Restart.ON_FAILURE;
+        return common(id, deployment, companion.program(), image, layers, around)
+                .limits(limits(companion.resources()))
+                .labels(Map.of(
+                        PodContainer.POD, pod, isInit ? PodContainer.INIT : PodContainer.SIDECAR, companion.name()))
+                .restart(isInit ? retry : Restart.ALWAYS)
+                .probes(probes(companion.probes(), around.address()))
+                .options(options(deployment.pod().sandbox(), List.of()))
+                .build();
+    }
+
+    private static Builder common(
+            String id,
+            Deployment deployment,
+            Program program,
+            ImageConfig image,
+            List<Path> layers,
+            Surroundings around) {
+        var spec = ContainerSpec.of(id, layers, command(program, image))
+                .hostname(hostname(deployment, around.number()))
+                .environment(environment(deployment, program, image, around))
+                .directory(otherwise(program.directory(), image.directory()))
+                .user(otherwise(program.user(), image.user()))
+                .mounts(around.mounts())
+                .networkNamespace(around.namespace())
+                .security(security(deployment.security(), deployment.pod().sandbox()))
                 .stop(
                         otherwise(program.stopSignal(), otherwise(image.stopSignal(), "TERM")),
                         Duration.ofSeconds(program.stopSeconds()));
         around.fence().ifPresent(spec::fenceFile);
-        if (program.input()) {
-            spec.input();
-        }
-        deployment.health().ifPresent(health -> spec.health(health(health, around.address())));
-        return spec.build();
+        return program.input() ? spec.input() : spec;
+    }
+
+    static String hostname(Deployment deployment, int number) {
+        return otherwise(deployment.pod().sandbox().hostname(), deployment.replicaName(number));
+    }
+
+    static Limits limits(Resources resources) {
+        return new Limits(
+                resources.memoryMiB() << 20, resources.processors(), resources.processes(), resources.devices());
+    }
+
+    private static Options options(Sandbox sandbox, List<String> preStop) {
+        Map<String, Options.Ulimit> ulimits = new HashMap<>();
+        sandbox.ulimits().forEach((name, limit) -> ulimits.put(name, new Options.Ulimit(limit.soft(), limit.hard())));
+        Map<String, String> sysctls = new HashMap<>(SYSCTLS);
+        sysctls.putAll(sandbox.sysctls());
+        return new Options(
+                sandbox.init(), preStop, ulimits, sysctls, sandbox.shmMiB() << 20, !sandbox.noNewPrivileges());
+    }
+
+    private static Probes probes(network.mycelium.containers.core.Probes probes, InetAddress address) {
+        return new Probes(
+                probes.startup().map(probe -> health(probe, address)),
+                probes.readiness().map(probe -> health(probe, address)),
+                probes.liveness().map(probe -> health(probe, address)));
     }
 
     /// As others have it: a command takes the place of the image's entry point, and then its command does not count.
@@ -87,7 +153,8 @@ public final class Specs {
         return command;
     }
 
-    private static Map<String, String> environment(Deployment deployment, ImageConfig image, Surroundings around) {
+    private static Map<String, String> environment(
+            Deployment deployment, Program program, ImageConfig image, Surroundings around) {
         Map<String, String> environment = new HashMap<>(image.environment());
         environment.put("MYCELIUM_SERVICE", deployment.key());
         environment.put("MYCELIUM_REPLICA", deployment.replicaName(around.number()));
@@ -95,13 +162,15 @@ public final class Specs {
         // What gossips its own address needs one that holds on every node.
         ServiceAddresses.ofReplica(deployment.address(), around.number())
                 .ifPresent(address -> environment.put("MYCELIUM_ADDRESS", address));
-        environment.putAll(deployment.program().environment());
+        environment.putAll(program.environment());
         environment.putAll(around.given());
         return environment;
     }
 
-    private static Security security(Deployment.Security wanted) {
+    private static Security security(Deployment.Security wanted, Sandbox sandbox) {
         Set<String> capabilities = new HashSet<>(Security.CAPABILITIES);
+        capabilities.removeIf(name -> sandbox.dropCapabilities().contains(name)
+                || sandbox.dropCapabilities().contains(Sandbox.ALL));
         capabilities.addAll(wanted.capabilities());
         return new Security(wanted.readOnly(), wanted.userNamespace(), wanted.seccomp(), capabilities);
     }
@@ -119,7 +188,13 @@ public final class Specs {
         return new Health(
                 switch (health.kind()) {
                     case COMMAND -> new Health.Command(health.command());
-                    case TCP -> new Health.Tcp(host, health.port());
+                    case TCP ->
+                        health.otherPorts().isEmpty()
+                                ? new Health.Tcp(host, health.port())
+                                : new Health.AnyTcp(
+                                        host,
+                                        Stream.concat(Stream.of(health.port()), health.otherPorts().stream())
+                                                .toList());
                     case HTTP -> new Health.Http(host, health.port(), health.path());
                 },
                 Duration.ofSeconds(health.startSeconds()),

@@ -9,10 +9,12 @@ import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
+import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.node.resources.Resources;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -75,16 +77,25 @@ public final class TaskDrivers implements TaskLauncher {
                 .toList();
     }
 
-    /// Removes the secrets of containers that exited while the node was down. Each deployment calls [#found] before it
+    /// Removes what remains of replicas that exited while the node was down. Each deployment calls [#found] before it
     /// starts anything, so no new container has secrets yet.
     private synchronized void forget(Engine.Parts parts) {
         if (!forgot) {
             forgot = true;
             try {
-                values.keepOnly(
-                        parts.runtime().found().stream().map(Container::id).toList());
-            } catch (IOException e) {
-                LOG.log(Level.WARNING, "The secrets of earlier containers are still in memory: {0}", e.getMessage());
+                List<String> ids =
+                        parts.runtime().found().stream().map(Container::id).toList();
+                for (Container each : parts.runtime().found()) {
+                    // The node died before the main container started, so the pod starts again from the beginning.
+                    if (!ids.contains(each.labels().getOrDefault(PodContainer.POD, each.id()))) {
+                        each.remove();
+                        engine.adopted(each.id()).ifPresent(Unpacked::close);
+                    }
+                }
+                values.keepOnly(ids);
+                ReplicaFiles.keepOnly(engine.home(), ids);
+            } catch (IOException | RuntimeFault e) {
+                LOG.log(Level.WARNING, "Secrets or files of earlier containers remain: {0}", e.getMessage());
             }
         }
     }

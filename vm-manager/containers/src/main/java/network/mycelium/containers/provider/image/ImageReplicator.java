@@ -58,8 +58,8 @@ public final class ImageReplicator implements HealthCheck {
 
     private final Map<String, Checked> checked = new HashMap<>();
     private final Map<String, Pin> pins = new HashMap<>();
-    /// The image of each document, which need not be parsed again.
-    private final Map<String, Optional<String>> parsed = new HashMap<>();
+    /// The images of each document, which need not be parsed again.
+    private final Map<String, List<String>> parsed = new HashMap<>();
 
     @Activate
     public ImageReplicator(@Reference Engine engine, @Reference Director director, @Reference DiskInventory disks) {
@@ -120,19 +120,20 @@ public final class ImageReplicator implements HealthCheck {
                 }));
         parsed.keySet().retainAll(documents);
         return documents.stream()
-                .flatMap(document -> parsed.computeIfAbsent(document, ImageReplicator::image).stream())
+                .flatMap(document -> parsed.computeIfAbsent(document, ImageReplicator::images).stream())
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<String> image(String document) {
+    private static List<String> images(String document) {
         try {
-            return Optional.of(Document.parse(document).deployment())
-                    .filter(deployment -> deployment.driver().isBuiltIn())
-                    .map(Deployment::image)
-                    .filter(image -> ImageHolders.reference(image).digest().isPresent());
+            Deployment deployment = Document.parse(document).deployment();
+            return deployment.images().stream()
+                    .filter(image -> deployment.driver().isBuiltIn()
+                            && ImageHolders.reference(image).digest().isPresent())
+                    .toList();
         } catch (IllegalArgumentException e) {
             LOG.log(Level.DEBUG, "A deployment that cannot be read has no image to keep", e);
-            return Optional.empty();
+            return List.of();
         }
     }
 

@@ -148,7 +148,8 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         }
         all.values().stream()
                 .filter(here -> here.running().stream()
-                        .anyMatch(each -> each.container().id().equals(event.container())))
+                        .anyMatch(each ->
+                                event.container().startsWith(each.container().id())))
                 .forEach(DeploymentReconciler::look);
     }
 

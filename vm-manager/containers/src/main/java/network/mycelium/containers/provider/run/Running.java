@@ -110,10 +110,7 @@ final class Running implements AutoCloseable {
 
     /// Has it end without delay.
     void kill() {
-        long process = container.pid();
-        if (process > 0) {
-            ProcessHandle.of(process).ifPresent(ProcessHandle::destroyForcibly);
-        }
+        container.kill();
     }
 
     /// Ends it, and gives back what it had.

@@ -39,6 +39,7 @@ final class Verdict {
     static boolean isReady(Running running) {
         Deployment deployment = running.deployment();
         boolean isUnchecked = deployment.health().isEmpty()
+                && !deployment.pod().probes().provesReadiness()
                 && deployment.machine().isEmpty()
                 && deployment.restart() == Restart.ALWAYS;
         return running.container().condition() == Condition.HEALTHY

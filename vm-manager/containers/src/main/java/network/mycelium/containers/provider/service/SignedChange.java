@@ -49,6 +49,12 @@ record SignedChange(
     @Override
     public boolean awaitImageCopy(Duration timeout) throws IOException, InterruptedException {
         Deployment deployment = deployment();
-        return !deployment.driver().isBuiltIn() || holders.awaitCopy(deployment.image(), timeout);
+        long began = System.nanoTime();
+        for (String image : deployment.driver().isBuiltIn() ? deployment.images() : List.<String>of()) {
+            if (!holders.awaitCopy(image, timeout.minusNanos(System.nanoTime() - began))) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -43,6 +43,22 @@ class SpecsTest {
     }
 
     @Test
+    void the_defaults_are_those_of_docker_and_each_has_an_option() {
+        ContainerSpec usual = spec(deployment("web", ""), 1);
+        assertThat(usual.options().newPrivileges()).isTrue();
+        assertThat(usual.options().sysctls()).containsEntry("net.ipv4.ip_unprivileged_port_start", "0");
+
+        ContainerSpec strict = spec(deployment("web", """
+                , "hostname": "www.example.org", "sysctls": {"net.ipv4.ip_unprivileged_port_start": "1024"},
+                "security": {"dropCapabilities": ["ALL"], "capabilities": ["CAP_KILL"], "noNewPrivileges": true}
+                """), 1);
+        assertThat(strict.hostname()).contains("www.example.org");
+        assertThat(strict.options().newPrivileges()).isFalse();
+        assertThat(strict.options().sysctls()).containsEntry("net.ipv4.ip_unprivileged_port_start", "1024");
+        assertThat(strict.security().capabilities()).containsExactly("CAP_KILL");
+    }
+
+    @Test
     void a_long_name_leaves_room_for_the_number() {
         assertThat(spec(deployment("a".repeat(55), ""), 1_234_567_890).hostname())
                 .contains("a".repeat(52) + "-1234567890");

@@ -24,8 +24,9 @@ public final class Document {
     public static final String IMAGE_VOLUMES = "imageVolumes";
     /// The field with the image's own health check, in the form of `health`, which overrides it.
     public static final String IMAGE_HEALTH = "imageHealth";
-    /// The field with the ports that the image exposes. While `ports` equals it, they follow the image.
-    public static final String IMAGE_PORTS = "imagePorts";
+    /// The field with the ports that the image exposes. While `ports` equals it, they follow the image. Its
+    /// prefix lets earlier versions, which refuse unknown fields, still change the deployment.
+    public static final String IMAGE_PORTS = "x-image-ports";
 
     private final Map<String, Object> fields;
     private final Deployment deployment;

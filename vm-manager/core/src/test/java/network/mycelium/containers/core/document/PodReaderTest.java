@@ -62,7 +62,7 @@ class PodReaderTest {
 
     @Test
     void any_port_proves_health_only_if_the_ports_are_those_of_the_image() {
-        String exposed = "'imagePorts': ['53/udp', '80/tcp', '443/tcp'], ";
+        String exposed = "'x-image-ports': ['53/udp', '80/tcp', '443/tcp'], ";
         Health hinted = read(exposed + "'ports': ['53/udp', '80/tcp', '443/tcp']")
                 .health()
                 .orElseThrow();

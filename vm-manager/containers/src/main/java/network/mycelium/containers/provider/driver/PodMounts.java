@@ -1,0 +1,49 @@
+package network.mycelium.containers.provider.driver;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import network.mycelium.containers.core.Companion;
+import network.mycelium.containers.core.Companion.VolumeMount;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.runtime.spec.Mount;
+
+/// Distributes the mounts of a replica among its containers.
+///
+/// @param volumes one for each volume of the deployment, in the same order
+/// @param common what all containers get: name resolution, config and secrets
+record PodMounts(Deployment deployment, List<Mount> volumes, List<Mount> common, ReplicaFiles files) {
+    List<Mount> main() throws IOException {
+        return of(deployment.volumes().stream()
+                .filter(volume -> !volume.target().startsWith(Companion.PRIVATE))
+                .map(volume -> new VolumeMount(volume.target(), volume.target(), volume.readOnly()))
+                .toList());
+    }
+
+    /// Parents come first, so that no mount hides another.
+    List<Mount> of(List<VolumeMount> wanted) throws IOException {
+        List<Mount> mounts = new ArrayList<>(common);
+        for (VolumeMount each : wanted) {
+            mounts.add(mount(each));
+        }
+        mounts.sort(Comparator.comparingInt(mount -> mount.target().split("/+").length));
+        return mounts;
+    }
+
+    private Mount mount(VolumeMount wanted) throws IOException {
+        int index = deployment.volumes().stream().map(Volume::target).toList().indexOf(wanted.volume());
+        Volume volume = deployment.volumes().get(index);
+        Mount held = volumes.get(index);
+        if (volume.kind() != Volume.Kind.MEMORY) {
+            boolean isImmutable = held.readOnly() && volume.kind() != Volume.Kind.LOCAL;
+            return new Mount(held.source(), wanted.target(), wanted.readOnly() || isImmutable, false);
+        }
+        if (volume.source().isEmpty()) {
+            return Mount.inMemory(wanted.target());
+        }
+        String size = Specs.limits(deployment.resources()).tmpfsSize();
+        return new Mount(files.memoryVolume(volume.source(), size), wanted.target(), wanted.readOnly(), false);
+    }
+}
