@@ -21,6 +21,7 @@ import network.mycelium.containers.Replicas;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.ReplicaLocator;
 import network.mycelium.containers.provider.driver.ExternalContainer;
+import network.mycelium.containers.provider.remote.CompanionLookup;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
@@ -48,7 +49,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = CommandGroup.class)
 public final class ContainerCommands implements CommandGroup {
     private static final String REPLICA = "DEPLOYMENT[/REPLICA]";
-    private static final String REPLICA_HELP = "A deployment, optionally with a replica's name, number or node";
+    private static final String REPLICA_HELP =
+            "A deployment, optionally with a replica's name, number or node. +NAME selects an init container or a sidecar";
 
     private final Engine engine;
     private final LocalDeployments deployments;
@@ -158,7 +160,7 @@ public final class ContainerCommands implements CommandGroup {
     }
 
     private Container container(String name) {
-        return deployments
+        return new CompanionLookup(deployments)
                 .find(name)
                 .or(() -> all().stream().filter(each -> each.id().equals(name)).findFirst())
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -102,6 +102,15 @@ public final class ReplicaLocator {
     ///
     /// @return those that there are now, perhaps none; empty if nobody wants any
     public Optional<List<Place>> now(String words) {
+        int plus = words.indexOf('+');
+        if (plus >= 0) {
+            // The replica's node resolves the name of an init container or a sidecar.
+            return now(words.substring(0, plus))
+                    .map(places -> places.stream()
+                            .map(place ->
+                                    new Place(place.name(), place.node(), place.container() + words.substring(plus)))
+                            .toList());
+        }
         String[] parts = words.split("/", 2);
         return services.get().stream()
                 .filter(each -> instance(each).equals(parts[0]) || each.key().equals(parts[0]))

@@ -64,7 +64,8 @@ public record RolloutWait(
             if (now - begun > TELL) {
                 said = tell(said, "%d of %d replicas are ready. %s".formatted(serving, wanted, problems));
             }
-            LockSupport.parkNanos(LOOK);
+            // A fast start is noticed soon, and a slow one is not polled often.
+            LockSupport.parkNanos(Math.clamp((now - begun) / 32, LOOK / 10, LOOK));
             if (Thread.interrupted()) {
                 throw new InterruptedException("The wait was interrupted. The rollout continues.");
             }

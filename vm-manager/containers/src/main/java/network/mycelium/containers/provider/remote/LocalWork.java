@@ -38,8 +38,13 @@ final class LocalWork {
     /// @return the program's exit code, 0 for a log; [#ELSEWHERE] for one that is followed, if its container is not
     ///     here any more
     /// @throws RuntimeFault with what was wrong, for people
-    static int run(LocalContainers containers, LocalMachines machines, Request request, Streams caller)
+    static int run(LocalContainers replicas, LocalMachines machines, Request request, Streams caller)
             throws RuntimeFault, IOException, InterruptedException {
+        var containers = new CompanionLookup(replicas);
+        if (containers.lacks(request.container())) {
+            throw new RuntimeFault("%s is neither an init container nor a sidecar. See `container list`"
+                    .formatted(request.container()));
+        }
         if (request.follow() && !request.attach()) {
             return follow(containers, request, caller.out());
         }

@@ -46,7 +46,8 @@ final class Seccomp {
 
     private static List<String> architectures(String name) {
         return switch (name) {
-            case "amd64" -> List.of("SCMP_ARCH_X86_64", "SCMP_ARCH_X86", "SCMP_ARCH_X32");
+            // Each one costs some 10 ms at every start, and distributions disable x32.
+            case "amd64" -> List.of("SCMP_ARCH_X86_64", "SCMP_ARCH_X86");
             case "aarch64" -> List.of("SCMP_ARCH_AARCH64", "SCMP_ARCH_ARM");
             // The kernel's own, which libseccomp knows.
             default -> List.of();
