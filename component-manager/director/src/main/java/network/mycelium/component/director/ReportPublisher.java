@@ -10,6 +10,7 @@ import java.util.Set;
 import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.instance.InstanceDirection;
+import network.mycelium.component.director.member.HostPlatform;
 import network.mycelium.component.director.member.Machine;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.rollout.Rollouts;
@@ -25,6 +26,7 @@ final class ReportPublisher {
     private final Rollouts rollouts;
     private final NodeLedger ledger;
     private final Machine machine = new Machine();
+    private final HostPlatform platform = new HostPlatform();
     private byte[] last = {};
 
     ReportPublisher(
@@ -55,7 +57,7 @@ final class ReportPublisher {
         Set<String> listed = ledger.ownership().listed();
         byte[] report = new NodeState(running, maintained, taken, untaken, resources)
                 .withListed(listed)
-                .with(status == null ? Map.of() : status.report())
+                .with(platform.addTo(status == null ? Map.of() : status.report()))
                 .with(machine.offer(config.instance_memory_percent(), config.instance_devices()))
                 .withLedger(ledger.digest())
                 .toBytes();

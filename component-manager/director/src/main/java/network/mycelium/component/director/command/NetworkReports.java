@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.director.instance.Revisions;
+import network.mycelium.component.director.member.HostPlatform;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.Versions;
@@ -168,7 +169,7 @@ public final class NetworkReports implements CommandGroup {
                     node.maintenance(),
                     components(node),
                     node.status().entrySet().stream()
-                            .filter(line -> !line.getKey().equals(BUILD))
+                            .filter(line -> !List.of(BUILD, HostPlatform.KEY).contains(line.getKey()))
                             .map(line -> line.getKey() + ": " + line.getValue())
                             .sorted()
                             .toList(),
