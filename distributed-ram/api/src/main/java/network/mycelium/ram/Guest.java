@@ -12,6 +12,11 @@ public interface Guest {
     /// The same on all nodes.
     String name();
 
+    /// The name by which commands address it.
+    default String deployment() {
+        return name();
+    }
+
     /// What a [GuestHost] on another node needs to make the same machine. Stays while the guest runs.
     byte[] description();
 

@@ -9,6 +9,11 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface Replica {
     String guest();
 
+    /// See [Guest#deployment].
+    default String deployment() {
+        return guest();
+    }
+
     PeerId backup();
 
     Status status();

@@ -2,7 +2,7 @@
 /// node dies. The component that runs guests offers them as [network.mycelium.ram.Guest] and
 /// [network.mycelium.ram.GuestHost].
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 package network.mycelium.ram;
 
 import org.osgi.annotation.bundle.Export;

@@ -3,7 +3,6 @@ package network.mycelium.ram.provider.command;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
@@ -39,9 +38,11 @@ public final class RamCommands implements CommandGroup {
                         "ram",
                         Command.named("status", "List the VMs of this node that are replicated to a standby")
                                 .access(Access.READ_ONLY)
-                                .answers("[guest, state, backup, epochs:integer, lag ms:number, changed bytes:integer,"
-                                        + " pause p50 ms:number, pause p95 ms:number, held p50 ms:number,"
-                                        + " held p99 ms:number, sent bytes:integer, throttle:number, pages]")
+                                .answers(
+                                        "[guest, state, backup, epochs:integer, lag ms:number, changed bytes:integer,"
+                                                + " pause p50 ms:number, pause p95 ms:number, held p50 ms:number,"
+                                                + " held p99 ms:number, sent bytes:integer, throttle:number,"
+                                                + " pages, deployment]")
                                 .runs(_ -> status()),
                         Command.named("copies", "List the standbys that this node keeps for VMs of other nodes")
                                 .alias("standbys")
@@ -75,18 +76,17 @@ public final class RamCommands implements CommandGroup {
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return kind.equals("GUEST")
-                ? ram.replicas().stream().map(Replica::guest).toList()
+                ? ram.replicas().stream().map(Replica::deployment).toList()
                 : List.of();
     }
 
-    /// A VM's guest name is its deployment's name and a hash. The hash may be left out where that is unambiguous.
     private String guest(Arguments a) {
         String name = a.text("GUEST");
-        List<String> matching = ram.replicas().stream()
+        return ram.replicas().stream()
+                .filter(replica -> replica.deployment().equals(name))
                 .map(Replica::guest)
-                .filter(guest -> guest.equals(name) || guest.matches(Pattern.quote(name) + "-[0-9a-f]{8}"))
-                .toList();
-        return matching.size() == 1 ? matching.getFirst() : name;
+                .findFirst()
+                .orElse(name);
     }
 
     private Replica replica(String guest) {
@@ -111,7 +111,8 @@ public final class RamCommands implements CommandGroup {
                 "held p99 ms",
                 "sent bytes",
                 "throttle",
-                "pages");
+                "pages",
+                "deployment");
         for (Replica replica : ram.replicas()) {
             Replica.Status status = replica.status();
             table.row(
@@ -127,7 +128,8 @@ public final class RamCommands implements CommandGroup {
                     millis(status.held().p99()),
                     status.bytes(),
                     status.throttle(),
-                    status.pages());
+                    status.pages(),
+                    replica.deployment());
         }
         return table;
     }

@@ -31,6 +31,8 @@ final class Epochs {
     private static final long FEW = 1 << 20;
     /// How often at most.
     private static final int AHEAD = 5;
+    /// The guest runs this many times as long as it was paused for the search of dirty pages.
+    private static final int RUN_PER_SEARCH = 3;
 
     private final PrimarySession session;
     private final Sending sending;
@@ -44,6 +46,10 @@ final class Epochs {
     private volatile double throttle;
     private volatile boolean isLast;
     private volatile boolean isPaused;
+    /// Microseconds: when the last pause ended, and how long it searched for dirty pages.
+    private long resumed;
+
+    private long search;
 
     Epochs(PrimarySession session, Sending sending, Guest guest, Duration interval) {
         this.session = session;
@@ -75,7 +81,7 @@ final class Epochs {
                     long begun = Linux.micros();
                     end(memory, capture, pages, disk, first);
                     if (!isLast) {
-                        sending.awaitDue(begun, interval.toNanos() / 1_000);
+                        sending.awaitDue(begun, period(interval.toNanos() / 1_000, resumed - begun, search));
                     }
                 }
                 while (isPaused && sending.awaitTurn()) {
@@ -92,6 +98,14 @@ final class Epochs {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// The time from the start of one checkpoint to the next. Comparing the pages of a large guest can take longer than
+    /// the interval, and the guest would then hardly run.
+    ///
+    /// @param untilResumed from the start of the checkpoint to the end of its pause
+    static long period(long interval, long untilResumed, long search) {
+        return Math.max(interval, untilResumed + RUN_PER_SEARCH * search);
     }
 
     /// Epoch 0: memory is read by the file, for to touch a page that is not there would make it.
@@ -156,7 +170,9 @@ final class Epochs {
         boolean fits;
         guest.pause();
         try {
+            long searching = Linux.micros();
             runs = pages.take();
+            search = Linux.micros() - searching;
             dirty = bytes(runs);
             fits = dirty <= CAPTURE;
             if (first) {
@@ -180,6 +196,7 @@ final class Epochs {
             }
         }
         isPaused = stays;
+        resumed = Linux.micros();
         pauses.add((System.nanoTime() - begun) / 1_000);
         lastPauses = pauses.percentiles();
         if (fits) {

@@ -296,6 +296,11 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     }
 
     @Override
+    public String deployment() {
+        return guest.deployment();
+    }
+
+    @Override
     public String guest() {
         return guest.name();
     }
