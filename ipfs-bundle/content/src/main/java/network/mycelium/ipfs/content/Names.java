@@ -28,13 +28,15 @@ public record Names(NameResolver keys, NameResolver domains) {
         if (!isNamed(path)) {
             throw new IllegalArgumentException("Invalid path %s: expected /ipns/NAME.".formatted(path));
         }
-        String[] parts =
-                path.substring(path.startsWith(PREFIX) ? PREFIX.length() : "ipns://".length()).split("/", 2);
+        String[] parts = path.substring(path.startsWith(PREFIX) ? PREFIX.length() : "ipns://".length())
+                .split("/", 2);
         String name = parts[0];
         Optional<Target> found = (name.contains(".") ? domains : keys).resolve(name, timeout);
         Target target = found.orElseThrow(
                 () -> new NotThereException("could not resolve name: /ipns/%s has no record".formatted(name)));
-        return parts.length == 1 ? target : new Target(target.path().replaceFirst("/$", "") + "/" + parts[1], target.ttl());
+        return parts.length == 1
+                ? target
+                : new Target(target.path().replaceFirst("/$", "") + "/" + parts[1], target.ttl());
     }
 
     /// Follows names until the path begins with a CID. The TTL is the shortest on the way.

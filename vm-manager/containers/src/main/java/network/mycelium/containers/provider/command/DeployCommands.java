@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import network.mycelium.component.Director;
 import network.mycelium.component.document.DocumentReader;
+import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.DeploymentChange;
 import network.mycelium.containers.DeploymentRequest;
 import network.mycelium.containers.Deployments;
@@ -39,6 +40,7 @@ public final class DeployCommands implements CommandGroup {
 
     private final Engine engine;
     private final Deployments deployments;
+    private final ContainerImages images;
     private final DocumentReader reader;
     private final DeploymentDirectives directing;
     private final ServiceTables tables;
@@ -47,12 +49,14 @@ public final class DeployCommands implements CommandGroup {
     public DeployCommands(
             @Reference Engine engine,
             @Reference Deployments deployments,
+            @Reference ContainerImages images,
             @Reference DocumentReader reader,
             @Reference Director director,
             @Reference Services services,
             @Reference NetworkIdentity identity) {
         this.engine = engine;
         this.deployments = deployments;
+        this.images = images;
         this.reader = reader;
         this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.tables = new ServiceTables(director, directing, services, identity);
@@ -113,7 +117,7 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Object deploy(Arguments a, PrintStream out) throws Exception {
-        String fields = Json.write(DeploymentWords.fields(a, reader));
+        String fields = Json.write(VmOptions.withImportedDisk(a, DeploymentWords.fields(a, reader), engine, images));
         int seconds = a.is("--wait", "-1")
                 ? 0
                 : Math.clamp(Math.ceilDiv(a.duration("--wait").toMillis(), 1000), 0, Integer.MAX_VALUE);

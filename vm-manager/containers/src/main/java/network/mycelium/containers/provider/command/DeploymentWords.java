@@ -35,9 +35,9 @@ final class DeploymentWords {
 
     /// Help shows the defaults of a new deployment. They are not sent, so an update keeps what is not given.
     static CommandBuilder declare(CommandBuilder deploy) {
-        return deploy.argument("[NAME]", "NAME or NAME.NAMESPACE. Default: the last part of the image's name")
+        deploy.argument("[NAME]", "NAME or NAME.NAMESPACE. Default: the last part of the image's name")
                 .option("--image IMAGE", "Container image to run, such as nginx:1.27")
-                .option("--vm IMAGE", "Disk image to boot as a VM")
+                .option("--vm IMAGE", "Image, or qcow2 or raw file, to boot as a VM")
                 .option(
                         "--file FILE",
                         PATH,
@@ -77,6 +77,7 @@ final class DeploymentWords {
                 .option("--ssh-key FILE...", PATH, "Public SSH keys that cloud-init installs in the VM")
                 .option("--user-data FILE", PATH, "User data for cloud-init in the VM")
                 .option("--ram-backup", "Replicate the VM's memory and disk to a standby node, for failover");
+        return VmOptions.declare(deploy);
     }
 
     /// The fields that the command line sets, or all fields of its file.
@@ -88,7 +89,7 @@ final class DeploymentWords {
             return file(a.file("--file"), reader);
         }
         Map<String, Object> fields = new LinkedHashMap<>();
-        String image = a.option("--image", a.option("--vm", ""));
+        String image = a.option("--image", VmOptions.image(a));
         if (!image.isEmpty()) {
             fields.put("image", image);
         }
@@ -123,7 +124,7 @@ final class DeploymentWords {
 
     /// Any of these options makes the deployment a VM.
     private static void machine(Arguments a, Map<String, Object> fields) throws IOException {
-        Map<String, Object> machine = new LinkedHashMap<>();
+        Map<String, Object> machine = VmOptions.fields(a);
         if (a.has("--disk")) {
             machine.put("diskGiB", a.number("--disk"));
         }

@@ -19,6 +19,8 @@ import network.mycelium.containers.provider.deploy.ReplicaLocator;
 import network.mycelium.containers.provider.deploy.RolloutWait;
 import network.mycelium.containers.provider.deploy.SnapshotOrders;
 import network.mycelium.containers.provider.deploy.VmMigration;
+import network.mycelium.containers.provider.deploy.VmPower;
+import network.mycelium.containers.provider.machine.MachineNetwork;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
@@ -52,6 +54,8 @@ public final class MachineCommands implements CommandGroup {
     private final MachineChanges changes;
     private final SnapshotOrders snapshots;
     private final DiskOrders disks;
+    private final VmPower power;
+    private final MachineNetwork network;
 
     @Activate
     public MachineCommands(
@@ -62,7 +66,9 @@ public final class MachineCommands implements CommandGroup {
             @Reference Reach reach,
             @Reference Services services,
             @Reference Statements statements,
-            @Reference SealedStatements sealed) {
+            @Reference SealedStatements sealed,
+            @Reference MachineNetwork network) {
+        this.network = network;
         this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.director = director;
         this.places = places;
@@ -70,6 +76,7 @@ public final class MachineCommands implements CommandGroup {
         this.services = services;
         this.statements = statements;
         this.changes = new MachineChanges(director, directing, states, sealed);
+        this.power = new VmPower(changes, reach::order, this::direct);
         this.snapshots = new SnapshotOrders(director, directing, places, reach::order);
         this.disks = new DiskOrders(
                 changes,
@@ -83,7 +90,7 @@ public final class MachineCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "vm",
-                Stream.of(machineCommands(), snapshotCommands(), diskCommands())
+                Stream.of(machineCommands(), powerCommands(), snapshotCommands(), diskCommands())
                         .flatMap(List::stream)
                         .toList());
     }
@@ -103,8 +110,8 @@ public final class MachineCommands implements CommandGroup {
                         .details("Create a VM with `container deploy NAME --vm IMAGE`.")
                         .access(Access.READ_ONLY)
                         .answers("[machine, address, memory:integer, processors:number, image, node:text?, "
-                                + "backup:text?, status]")
-                        .runs(_ -> new MachineList(changes, places, services::of).table()),
+                                + "backup:text?, status, cpu:text?, hypervisor:text?]")
+                        .runs(_ -> new MachineList(changes, places, services::of, network::hypervisor).table()),
                 onVm("console", "Attach to the serial console of a VM", "VMs")
                         .details("Ctrl-C detaches.")
                         .example("db")
@@ -115,6 +122,28 @@ public final class MachineCommands implements CommandGroup {
                                 "The target. Default: the VM's standby, or the node with the fewest workloads")
                         .example("db birch")
                         .runs(this::migrate));
+    }
+
+    private List<Command> powerCommands() {
+        return List.of(
+                onVm("stop", "Shut down a VM", "VMs")
+                        .details("The VM keeps its disks and address. It is killed after `stopSeconds`, 10 by default.")
+                        .example("db")
+                        .runs(a -> {
+                            power.stop(a.text(VM));
+                            return "%s is stopped.".formatted(a.text(VM));
+                        }),
+                onVm("start", "Boot a stopped VM", "VMs").example("db").runs((a, out) -> {
+                    power.start(a.text(VM));
+                    return restarted(a, "from its disk", out);
+                }),
+                onVm("reboot", "Shut down a VM and boot it again", "VMs")
+                        .alias("restart")
+                        .example("db")
+                        .runs((a, out) -> {
+                            power.reboot(a.text(VM));
+                            return restarted(a, "again", out);
+                        }));
     }
 
     private List<Command> snapshotCommands() {
@@ -181,9 +210,11 @@ public final class MachineCommands implements CommandGroup {
                 onVm("export", "Write a VM's disk to a raw image file", "Disks")
                         .argument("FILE", PATH, "The file to create")
                         .option("--disk DISK", "The disk's ID. Default: the current disk")
+                        .option("--data-disk NAME", "Export this data disk instead of the boot disk")
                         .answers("{machine, disk, file, bytes:integer}")
                         .example("db db.img")
-                        .runs(a -> disks.export(a.text(VM), a.option("--disk", ""), a.file("FILE"))),
+                        .runs(a -> disks.export(
+                                a.text(VM), a.option("--disk", ""), a.option("--data-disk", ""), a.file("FILE"))),
                 onVm("delete-disk", "Delete a disk that no VM runs from", "Disks")
                         .argument("DISK", "The disk's ID, from `vm disks`")
                         .option(YES, confirm)
@@ -210,6 +241,13 @@ public final class MachineCommands implements CommandGroup {
     private String migrate(Arguments a, PrintStream out) throws Exception {
         var migration = new VmMigration(changes, places, reach::order, this::sign, a.has("--json") ? null : out);
         return "%s runs on %s.".formatted(a.text(VM), migration.move(a.text(VM), a.option("NODE", "")));
+    }
+
+    private void direct(Directive wanted) throws Exception {
+        Directive directive = director.direct(wanted, false);
+        if (statements.waits("directive", directive.key())) {
+            throw new IllegalStateException(statements.told("directive", directive.key()));
+        }
     }
 
     private void sign(MachineChanges.Change change) throws Exception {

@@ -9,6 +9,7 @@ import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.component.state.InstanceStates.Role;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
@@ -19,9 +20,13 @@ import network.mycelium.node.command.Table;
 
 /// The table of `vm list`. It names a node only if the VM serves there, and a standby only if its disk is complete.
 record MachineList(
-        MachineChanges changes, ReplicaLocator places, Function<Deployment, Optional<ServiceView>> services) {
+        MachineChanges changes,
+        ReplicaLocator places,
+        Function<Deployment, Optional<ServiceView>> services,
+        Function<String, Optional<String>> hypervisors) {
     Table table() {
-        Table table = Table.of("machine", "address", "memory", "processors", "image", "node", "backup", "status");
+        Table table = Table.of(
+                "machine", "address", "memory", "processors", "image", "node", "backup", "status", "cpu", "hypervisor");
         for (Directive directive : changes.directing().all().values()) {
             Deployment deployment = DeploymentDirectives.document(directive).deployment();
             if (deployment.machine().isPresent()) {
@@ -44,7 +49,9 @@ record MachineList(
                         standby,
                         node.isPresent()
                                 ? running(directive, deployment.hasCopy() && standby.isEmpty())
-                                : waiting(directive));
+                                : waiting(directive),
+                        deployment.machine().map(Machine::cpuModel).filter(model -> !model.isEmpty()),
+                        hypervisors.apply(deployment.address()));
             }
         }
         return table;

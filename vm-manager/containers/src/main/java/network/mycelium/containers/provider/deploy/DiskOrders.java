@@ -175,6 +175,11 @@ public record DiskOrders(MachineChanges changes, Asking asking, Signing signing,
 
     /// @param id empty for the current disk
     public Shown export(String instance, String id, Path file) throws InterruptedException {
+        return export(instance, id, "", file);
+    }
+
+    /// @param dataDisk empty for the boot disk
+    public Shown export(String instance, String id, String dataDisk, Path file) throws InterruptedException {
         String chosen = !id.isEmpty()
                 ? id
                 : changes.current(instance)
@@ -189,7 +194,7 @@ public record DiskOrders(MachineChanges changes, Asking asking, Signing signing,
             throw new IllegalArgumentException("The directory of %s does not exist.".formatted(file));
         }
         try {
-            long bytes = transfer(disk, instance, file);
+            long bytes = transfer(disk, instance, dataDisk.isEmpty() ? chosen : chosen + "/" + dataDisk, file);
             return new Shown(
                     "Exported disk %s of %s to %s: a raw image of %d MiB."
                             .formatted(chosen, instance, file, bytes >> 20),
@@ -200,11 +205,12 @@ public record DiskOrders(MachineChanges changes, Asking asking, Signing signing,
         }
     }
 
-    private long transfer(Located disk, String instance, Path file) throws IOException, InterruptedException {
+    private long transfer(Located disk, String instance, String selector, Path file)
+            throws IOException, InterruptedException {
         Pipe pipe = Pipe.open();
         var sender = new FutureTask<Void>(() -> {
             try (OutputStream to = Channels.newOutputStream(pipe.sink())) {
-                download.run(disk.peer(), instance, disk.copy().name(), to);
+                download.run(disk.peer(), instance, selector, to);
             }
             return null;
         });

@@ -103,6 +103,12 @@ public record MachineChanges(
         if (old.isPresent() && !machine.keys().containsAll(old.get().keys())) {
             notes.add("cloud-init only adds SSH keys. Delete the removed key from authorized_keys in the guest.");
         }
+        var hardware = HardwareChoice.of(director.nodes(), deployment);
+        String cpuModel = hardware.cpuModel(machine, old, notes);
+        hardware.replicationCost(deployment).ifPresent(notes::add);
+        if (old.isPresent() && decided.isEmpty()) {
+            HardwareChoice.checkDataDisks(machine, old.get(), notes);
+        }
         if (old.isPresent() && !old.get().assigned().ownFence() && isOnOldNode(deployment)) {
             return onOldNode(wanted, before, decided, notes);
         }
@@ -122,6 +128,9 @@ public record MachineChanges(
                 old.filter(one -> isSameData && one.keys().equals(machine.keys()))
                         .map(one -> one.assigned().cloudInit())
                         .orElseGet(() -> random(4)));
+        if (!cpuModel.isEmpty()) {
+            assigned.put("cpuModel", cpuModel);
+        }
         Document changed = wanted.with("machine", fields).with(Assigned.FIELD, assigned);
         return new Change(directing.changed(changed.fields(), true), before, userData, notes);
     }

@@ -98,11 +98,21 @@ public record VmMigration(
     private String target(StateBinding binding, String instance) {
         return living().stream()
                 .filter(node -> node.maintenance().isEmpty() && !node.peer().equals(binding.owner()))
+                .filter(node -> unfit(node, instance).isEmpty())
                 .min(Comparator.comparing(
                                 (NodeReport node) -> !binding.standbys().contains(node.peer()))
                         .thenComparingInt(node -> node.components().size()))
                 .map(NodeReport::peer)
                 .orElseThrow(() -> new IllegalStateException("No other node can take %s now.".formatted(instance)));
+    }
+
+    /// Why a node has lately refused the VM.
+    private static Optional<String> unfit(NodeReport node, String instance) {
+        return node.components().stream()
+                .filter(one -> one.component().equals(DeploymentDirectives.key(instance))
+                        && one.state().equals("UNFIT"))
+                .map(one -> one.problem())
+                .findFirst();
     }
 
     /// What a node reports of the VM; empty if it does not respond.
@@ -131,8 +141,14 @@ public record VmMigration(
             } else {
                 Map<?, ?> status = status(from, instance);
                 if ("".equals(status.get("target")) && Boolean.TRUE.equals(status.get("owner"))) {
-                    throw new IllegalStateException("%s stays on %s: %s became unreachable, or cannot run it."
-                            .formatted(instance, places.name(from), places.name(target)));
+                    String why = living().stream()
+                            .filter(node -> node.peer().equals(target))
+                            .flatMap(node -> unfit(node, instance).stream())
+                            .map(problem -> "cannot run it: " + problem)
+                            .findFirst()
+                            .orElse("became unreachable, or cannot run it");
+                    throw new IllegalStateException(
+                            "%s stays on %s: %s %s.".formatted(instance, places.name(from), places.name(target), why));
                 }
                 if (isPlaced(instance, target)) {
                     placedBy = System.nanoTime() + PLACEMENT.toNanos();

@@ -175,7 +175,20 @@ public final class VmDriver implements RuntimeDriver {
                 }
             }
         });
-        return new RuntimeTask(machine.container(), deployment, 1, address(deployment), ends);
+        return new RuntimeTask(
+                machine.container(), deployment, 1, address(deployment), ends, () -> bootProblem(machine, deployment));
+    }
+
+    /// A VM with the hardware of older versions may have no network, and a health check says more than this.
+    private static String bootProblem(Machine machine, Deployment deployment) {
+        var settings = deployment.machine().orElseThrow();
+        boolean isChecked = settings.hardware().bootCheck()
+                && !settings.cpuModel().isEmpty()
+                && deployment.health().isEmpty();
+        return !isChecked || machine.isGuestUp()
+                ? ""
+                : "the guest has not booted, or does not use its address; see `vm console %s`"
+                        .formatted(deployment.instance());
     }
 
     /// A VM outlives a reload of this bundle. One with a standby fails over instead.
@@ -214,6 +227,7 @@ public final class VmDriver implements RuntimeDriver {
         return after.machine()
                 .filter(now -> !now.equals(old)
                         && now.diskGiB() == old.diskGiB()
+                        && now.hardware().dataDisks().equals(old.hardware().dataDisks())
                         && now.assigned().diskOrder().equals(old.assigned().diskOrder()))
                 .isPresent();
     }

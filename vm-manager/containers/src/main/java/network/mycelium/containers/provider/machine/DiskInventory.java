@@ -20,6 +20,7 @@ import network.mycelium.component.state.StateHolder;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.machines.disk.Disk;
+import network.mycelium.containers.machines.disk.DiskSet;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.service.component.annotations.Activate;
@@ -105,7 +106,7 @@ public final class DiskInventory implements StateHolder, HealthCheck {
         images.put(machine, stored.stream().map(StoredDisk::image).collect(Collectors.toSet()));
         for (StoredDisk disk : stored) {
             if (disk.state() != StoredDisk.State.INCOMPLETE) {
-                Disk.Size size = Disk.size(disk.folder());
+                Disk.Size size = DiskSet.size(disk.folder());
                 boolean isPrimary =
                         primary.filter(one -> one.id().equals(disk.id())).isPresent();
                 all.add(new StateCopy(
@@ -114,7 +115,7 @@ public final class DiskInventory implements StateHolder, HealthCheck {
                         disk.id(),
                         size.written(),
                         size.capacity(),
-                        Disk.modified(disk.folder()).truncatedTo(ChronoUnit.SECONDS),
+                        DiskSet.modified(disk.folder()).truncatedTo(ChronoUnit.SECONDS),
                         isPrimary ? StateCopy.Use.PRIMARY : StateCopy.Use.RETAINED));
             }
         }

@@ -59,6 +59,8 @@ public final class Endophyte implements Replication.Owner {
     private Copy copy;
     private MachineSpec spec;
     private boolean prepared;
+    /// Why this node refused to be the standby. It is reported, so that the director chooses another node.
+    private String incompatibility = "";
     private final StartGate gate;
 
     /// @param name of the machine
@@ -164,13 +166,21 @@ public final class Endophyte implements Replication.Owner {
         if (isReplicated() && elsewhere.places().isSpare()) {
             return new Health(State.UNFIT, "two other nodes have it", document);
         }
-        return gate.health(engine.runsElsewhere(wanted.deployment()), document);
+        boolean runsElsewhere = engine.runsElsewhere(wanted.deployment());
+        if (!runsElsewhere) {
+            incompatibility = "";
+        }
+        return incompatibility.isEmpty()
+                ? gate.health(runsElsewhere, document)
+                : new Health(State.UNFIT, incompatibility, document);
     }
 
     private boolean isToStart(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
         boolean first;
         synchronized (this) {
             first = !prepared || !as.equals(spec);
+            // A failed check of the new specification must be repeated.
+            prepared &= !first;
             spec = as;
             wanted = how;
         }
@@ -201,8 +211,14 @@ public final class Endophyte implements Replication.Owner {
             throw new IOException(name + " is not expected here now");
         } else if (machine != null || copy != null) {
             throw new IOException(name + " still has a VM on this node");
-        } else if (!Description.read(description).spec().equals(spec)) {
+        }
+        Description running = Description.read(description);
+        if (!running.spec().resumesAs(spec)) {
             throw new IOException(name + " is being changed");
+        }
+        incompatibility = engine.incompatibility(running);
+        if (!incompatibility.isEmpty()) {
+            throw new IOException(incompatibility);
         }
         copy = new Copy(this, right, engine.standby(spec, description, wanted));
         return copy;

@@ -132,19 +132,27 @@ final class MachineDisks {
     StoredDisk restore(String machine, String image, Path snapshot) throws IOException {
         StoredDisk disk = create(machine, image, Lineage.NONE);
         try {
-            for (Path file : Folders.within(snapshot)) {
-                Path to = disk.folder().resolve(file.getFileName());
-                SparseFiles.copy(file, to);
-                try (SteadyFile copy = SteadyFile.open(to)) {
-                    copy.sync();
-                }
-            }
-            AtomicFiles.sync(disk.folder());
+            copy(snapshot, disk.folder());
             return disk;
         } catch (IOException e) {
             abandon(disk);
             throw e;
         }
+    }
+
+    private static void copy(Path from, Path folder) throws IOException {
+        for (Path entry : Folders.within(from)) {
+            Path to = folder.resolve(entry.getFileName());
+            if (Files.isDirectory(entry)) {
+                copy(entry, Files.createDirectory(to));
+            } else {
+                SparseFiles.copy(entry, to);
+                try (SteadyFile copy = SteadyFile.open(to)) {
+                    copy.sync();
+                }
+            }
+        }
+        AtomicFiles.sync(folder);
     }
 
     /// Makes a standby's disk the primary one, and deletes the earlier copies that it supersedes.

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.machines.link.Lease;
@@ -65,6 +66,11 @@ public final class MachineEngine implements Host {
                     deployment.machine().orElseThrow().assigned().diskOrder());
         }
 
+        Map<String, Long> dataDisks() {
+            return deployment.machine().orElseThrow().hardware().dataDisks().stream()
+                    .collect(Collectors.toMap(disk -> disk.name(), disk -> (long) disk.sizeGiB() << 30));
+        }
+
         long diskBytes() {
             return (long) deployment.machine().orElseThrow().diskGiB() << 30;
         }
@@ -77,6 +83,7 @@ public final class MachineEngine implements Host {
     private final NodeDisks disks;
     private final MachineSnapshots snapshots;
     private final MachineSpecs specs;
+    private final HardwareCheck hardware;
     private final Map<String, Launch> launches = new ConcurrentHashMap<>();
     private final Map<String, Unpacked> images = new ConcurrentHashMap<>();
     private final Map<String, Restoration> restorations = new ConcurrentHashMap<>();
@@ -99,6 +106,7 @@ public final class MachineEngine implements Host {
         this.disks = disks;
         this.snapshots = disks.snapshots();
         this.specs = new MachineSpecs(sealed);
+        this.hardware = new HardwareCheck(engine);
     }
 
     /// What the machine of a deployment is called on all nodes. All revisions have the same, and so the same disk.
@@ -178,7 +186,8 @@ public final class MachineEngine implements Host {
     }
 
     private <T> T launch(Wanted how, StoredDisk disk, Launcher<T> launcher) throws IOException {
-        return launch(how, new Attachment(how.claim(), disk, how.diskBytes(), false, how.token()), launcher);
+        return launch(
+                how, new Attachment(how.claim(), disk, how.diskBytes(), how.dataDisks(), false, how.token()), launcher);
     }
 
     private <T> T launch(Wanted how, Attachment attachment, Launcher<T> launcher) throws IOException {
@@ -301,8 +310,17 @@ public final class MachineEngine implements Host {
     ///
     /// @throws UnfitException if this node cannot run it
     void prepare(MachineSpec spec) throws IOException, UnfitException, InterruptedException {
-        machines();
-        boot(spec);
+        hardware.check(machines().qemu(), spec, boot(spec));
+    }
+
+    /// Why a VM that booted on another node cannot resume on this one; empty if it can.
+    synchronized String incompatibility(Description description) {
+        try {
+            description.with(machines.qemu());
+            return "";
+        } catch (IOException e) {
+            return e.getMessage();
+        }
     }
 
     NodeDisks disks() {
@@ -327,7 +345,7 @@ public final class MachineEngine implements Host {
             Machines qemu = machines();
             long bytes = origin.get(NodeDevices.BYTES) instanceof Long size ? size : how.diskBytes();
             StoredDisk copy = disks.ownership().beginCopy(how.claim(), source);
-            var attachment = new Attachment(how.claim(), copy, bytes, true, how.token());
+            var attachment = new Attachment(how.claim(), copy, bytes, NodeDevices.further(origin), true, how.token());
             return launch(how, attachment, () -> qemu.standby(spec.name(), description));
         } catch (UnfitException e) {
             throw new IOException(e.getMessage(), e);
@@ -366,17 +384,26 @@ public final class MachineEngine implements Host {
     }
 
     @Override
-    public Devices devices(MachineSpec spec, Boot boot, Sockets sockets) throws IOException {
+    public Devices devices(Description description, Boot boot, Sockets sockets) throws IOException {
+        MachineSpec spec = description.spec();
         Launch launch = Optional.ofNullable(launches.get(spec.name()))
                 .orElseThrow(() -> new IOException("The VM %s is not placed on this node".formatted(spec.name())));
         Deployment deployment = launch.how().deployment();
         Lease lease = network.lease(spec.mac(), InetAddress.ofLiteral(deployment.address()), deployment.name());
         return disks.attach(
                 sockets,
+                spec.hardware(),
                 boot,
                 launch.attachment(),
-                token -> network.connect(sockets.network(), lease, token, deployment.uid()),
+                token -> network.connect(sockets.network(), lease, token, deployment.uid(), description),
                 () -> forget(spec.name()));
+    }
+
+    @Override
+    public String deployment(MachineSpec spec) {
+        return Optional.ofNullable(launches.get(spec.name()))
+                .map(launch -> launch.how().deployment().instance())
+                .orElse(spec.name());
     }
 
     @Override

@@ -20,6 +20,7 @@ import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
 import network.mycelium.containers.machines.link.Route;
 import network.mycelium.containers.machines.link.Tun;
+import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.network.bridge.MachineRoutes;
 import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
@@ -49,6 +50,7 @@ public final class MachineNetwork {
     private static final String ADDRESS = "address";
     private static final String TOKEN = "token";
     private static final String UID = "uid";
+    private static final String HYPERVISOR = "hypervisor";
     private static final int MTU = 1500;
 
     private record Open(InetAddress own, Overlay overlay, MachineRoutes routes, Registration told) {}
@@ -112,6 +114,13 @@ public final class MachineNetwork {
         return others(service(machine)).stream().anyMatch(there -> number(there, TOKEN) > 0);
     }
 
+    /// The accelerator and machine type of a running VM, such as `kvm/pc-i440fx-7.2`. Older nodes report none.
+    public Optional<String> hypervisor(String address) {
+        return directory.find(service(InetAddress.ofLiteral(address))).stream()
+                .max(Comparator.comparingLong(there -> number(there, TOKEN)))
+                .map(there -> there.service().attributes().get(HYPERVISOR));
+    }
+
     /// What is told by who runs the machine with that address.
     public static String service(InetAddress machine) {
         return "machine-" + machine.getHostAddress();
@@ -129,10 +138,19 @@ public final class MachineNetwork {
     /// @param socket where its QEMU listens, now or later
     /// @param token of two nodes that say that they run it, the one with the greater token does
     /// @param uid of its deployment
-    synchronized Plug connect(Path socket, Lease lease, long token, String uid) throws IOException {
+    synchronized Plug connect(Path socket, Lease lease, long token, String uid, Description description)
+            throws IOException {
         open();
-        Plug plug =
-                new Plug(lease, open.overlay().connect(socket, lease), Map.of(TOKEN, Long.toString(token), UID, uid));
+        Plug plug = new Plug(
+                lease,
+                open.overlay().connect(socket, lease),
+                Map.of(
+                        TOKEN,
+                        Long.toString(token),
+                        UID,
+                        uid,
+                        HYPERVISOR,
+                        description.accelerator() + "/" + description.machine()));
         plugs.add(lease.address());
         return plug;
     }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import network.mycelium.containers.machines.qemu.Snapshot;
-import network.mycelium.containers.machines.qemu.seed.CloudInit;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
@@ -56,21 +55,11 @@ public final class MachineSnapshots {
         if (!then.image().equals(spec.image())) {
             throw new IOException("the snapshot is of another image, %s: deploy that first".formatted(then.image()));
         }
-        if (then.memoryBytes() != spec.memoryBytes()
-                || then.processors() != spec.processors()
-                || !then.arguments().equals(spec.arguments())
-                || !then.cloudInit()
-                        .map(MachineSnapshots::content)
-                        .equals(spec.cloudInit().map(MachineSnapshots::content))) {
+        if (!then.resumesAs(spec)) {
             throw new IOException(
-                    "the snapshot is of a VM with %d MiB, %d CPUs, or other keys or user data: deploy those first"
+                    "the snapshot has %d MiB, %d CPUs, or other hardware, keys or user data: deploy those first"
                             .formatted(then.memoryBytes() >> 20, then.processors()));
         }
-    }
-
-    /// Without the instance ID, which is new even if earlier keys and user data are deployed again.
-    private static CloudInit content(CloudInit init) {
-        return new CloudInit(init.keys(), init.userData());
     }
 
     private Path folder(String machine) {

@@ -2,10 +2,12 @@ package network.mycelium.containers.provider.machine;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Optional;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
+import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.SealedStatements;
@@ -16,16 +18,31 @@ public record MachineSpecs(SealedStatements sealed) {
     public MachineSpec of(Deployment deployment) throws IOException {
         Machine machine = deployment.machine().orElseThrow();
         String userData = userData(machine);
+        Hardware hardware = hardware(machine, deployment.name());
         return new MachineSpec(
                 MachineEngine.name(deployment),
                 deployment.image(),
                 deployment.resources().memoryMiB() << 20,
                 processors(deployment),
                 machine.arguments(),
-                machine.keys().isEmpty() && userData.isEmpty()
+                // A cloud image without a data source configures no network.
+                hardware.isLegacy() && machine.keys().isEmpty() && userData.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new CloudInit(
-                                machine.keys(), userData, machine.assigned().cloudInit())));
+                                machine.keys(), userData, machine.assigned().cloudInit())),
+                hardware);
+    }
+
+    private static Hardware hardware(Machine machine, String hostname) {
+        Machine.Hardware wanted = machine.hardware();
+        return machine.cpuModel().isEmpty()
+                ? Hardware.LEGACY
+                : new Hardware(
+                        machine.cpuModel(),
+                        wanted.firmware().name().toLowerCase(Locale.ROOT),
+                        wanted.accelerator().name().toLowerCase(Locale.ROOT),
+                        wanted.dataDisks().stream().map(Machine.DataDisk::name).toList(),
+                        hostname);
     }
 
     /// The CPUs that the guest sees.

@@ -5,23 +5,33 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import network.mycelium.containers.machines.disk.Disk;
-import network.mycelium.containers.machines.disk.DiskCopy;
 import network.mycelium.containers.machines.disk.DiskServer;
+import network.mycelium.containers.machines.disk.DiskSet;
 import network.mycelium.containers.machines.qemu.Devices;
 import network.mycelium.containers.machines.qemu.spec.Boot;
+import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
+import network.mycelium.containers.machines.qemu.spec.Uefi;
 import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
 import network.mycelium.containers.provider.machine.MachineNetwork.Plug;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.GuestOutput;
 
-/// The disk and the network link of one VM.
+/// The disks and the network link of one VM.
 final class NodeDevices implements Devices {
     /// The field of [#origin] with the disk's size.
     static final String BYTES = "bytes";
+
+    private static final String FURTHER = "further";
+    /// The disk with the UEFI variables. No data disk can have this name.
+    private static final String UEFI = "_uefi";
 
     private static final long SECTOR = 4096;
 
@@ -33,14 +43,21 @@ final class NodeDevices implements Devices {
     /// How a VM uses a disk.
     ///
     /// @param bytes its size at least
+    /// @param further the least sizes of its further disks, by name
     /// @param isStandby whether it receives the disk from another node
     /// @param token gives the fencing token when the VM begins to run
-    record Attachment(Claim claim, StoredDisk disk, long bytes, boolean isStandby, LongSupplier token) {}
+    record Attachment(
+            Claim claim,
+            StoredDisk disk,
+            long bytes,
+            Map<String, Long> further,
+            boolean isStandby,
+            LongSupplier token) {}
 
     private final DiskOwnership ownership;
     private final Attachment attachment;
-    private final Disk disk;
-    private final DiskServer server;
+    private final DiskSet disk;
+    private final List<Closeable> servers = new ArrayList<>();
     private final Cable cable;
     private final Closeable released;
     private volatile StoredDisk stored;
@@ -49,7 +66,13 @@ final class NodeDevices implements Devices {
 
     /// @param released is closed after these
     NodeDevices(
-            Sockets sockets, Boot boot, DiskOwnership ownership, Attachment attachment, Cable cable, Closeable released)
+            Sockets sockets,
+            Hardware hardware,
+            Boot boot,
+            DiskOwnership ownership,
+            Attachment attachment,
+            Cable cable,
+            Closeable released)
             throws IOException {
         this.ownership = ownership;
         this.attachment = attachment;
@@ -58,17 +81,44 @@ final class NodeDevices implements Devices {
         this.stored = attachment.disk();
         long least = Math.max(attachment.bytes(), Disk.size(stored.folder()).capacity());
         long image = (Files.size(boot.disk()) + SECTOR - 1) / SECTOR * SECTOR;
-        this.disk = Disk.open(boot.disk(), stored.folder(), Math.max(least, image));
+        boolean isUefi = Uefi.isUsed(hardware, boot);
+        Map<String, Long> further = new HashMap<>(attachment.further());
+        if (isUefi) {
+            further.put(UEFI, Uefi.VARIABLES_BYTES);
+        }
+        this.disk = DiskSet.open(boot.disk(), stored.folder(), Math.max(least, image), further);
         try {
-            this.server = DiskServer.start(sockets.disk(), disk);
+            serve(sockets.disk(), "");
+            for (int i = 0; i < hardware.dataDisks().size(); i++) {
+                serve(sockets.dataDisk(i), hardware.dataDisks().get(i));
+            }
+            if (isUefi) {
+                initialize(disk.disk(UEFI));
+                serve(sockets.uefiVariables(), UEFI);
+            }
         } catch (IOException | RuntimeException e) {
-            disk.close();
+            try (disk) {
+                DiskSet.closeAll(servers);
+            }
             throw e;
         }
     }
 
+    private void serve(Path socket, String name) throws IOException {
+        DiskServer server = DiskServer.start(socket, disk.disk(name));
+        servers.add(server::close);
+    }
+
+    /// A standby receives the variables of its VM instead.
+    private void initialize(Disk variables) throws IOException {
+        if (!attachment.isStandby() && variables.changed().isEmpty()) {
+            variables.write(0, ByteBuffer.wrap(Files.readAllBytes(Uefi.find().variables())));
+            variables.flush();
+        }
+    }
+
     @Override
-    public Disk disk() {
+    public DiskSet disk() {
         return disk;
     }
 
@@ -79,8 +129,27 @@ final class NodeDevices implements Devices {
     @Override
     public Map<String, Object> origin() {
         Map<String, Object> origin = stored.lineage().fields();
-        origin.put(BYTES, disk.bytes());
+        Map<String, Long> further = disk.further();
+        origin.put(
+                BYTES,
+                disk.bytes()
+                        - further.values().stream().mapToLong(Long::longValue).sum());
+        origin.put(FURTHER, new TreeMap<>(further));
         return origin;
+    }
+
+    /// The sizes of the further disks in an [#origin].
+    static Map<String, Long> further(Map<?, ?> origin) {
+        Map<String, Long> sizes = new HashMap<>();
+        if (origin.get(FURTHER) instanceof Map<?, ?> further) {
+            further.forEach((name, size) -> sizes.put(String.valueOf(name), size instanceof Long bytes ? bytes : 0L));
+        }
+        return sizes;
+    }
+
+    @Override
+    public synchronized boolean isGuestUp() {
+        return plug != null && plug.link().isGuestUp();
     }
 
     @Override
@@ -119,7 +188,7 @@ final class NodeDevices implements Devices {
 
     @Override
     public Kept keep(Path to) throws IOException {
-        DiskCopy copy = disk.keep(to);
+        DiskSet.Copy copy = disk.keep(to);
         return new Kept() {
             @Override
             public long finish() throws IOException {
@@ -154,7 +223,7 @@ final class NodeDevices implements Devices {
     public synchronized void close() throws IOException {
         try (released;
                 disk;
-                server) {
+                Closeable _ = () -> DiskSet.closeAll(servers)) {
             if (plug != null) {
                 plug.close();
             }

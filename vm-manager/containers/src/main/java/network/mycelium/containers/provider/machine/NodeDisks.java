@@ -21,13 +21,16 @@ import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.machines.disk.Disk;
 import network.mycelium.containers.machines.disk.DiskCopy;
 import network.mycelium.containers.machines.disk.DiskExport;
+import network.mycelium.containers.machines.disk.DiskSet;
 import network.mycelium.containers.machines.qemu.image.MachineImages;
 import network.mycelium.containers.machines.qemu.spec.Boot;
+import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.ram.GuestDisk;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -98,7 +101,12 @@ public final class NodeDisks {
 
     /// @param detached called when the devices are closed, or cannot be opened
     NodeDevices attach(
-            Sockets sockets, Boot boot, NodeDevices.Attachment attachment, NodeDevices.Cable cable, Runnable detached)
+            Sockets sockets,
+            Hardware hardware,
+            Boot boot,
+            NodeDevices.Attachment attachment,
+            NodeDevices.Cable cable,
+            Runnable detached)
             throws IOException {
         String machine = attachment.claim().machine();
         Closeable lock = store().lock(attachment.disk());
@@ -108,7 +116,7 @@ public final class NodeDisks {
             detached.run();
         };
         try {
-            var devices = new NodeDevices(sockets, boot, ownership, attachment, cable, release);
+            var devices = new NodeDevices(sockets, hardware, boot, ownership, attachment, cable, release);
             attached.put(machine, devices);
             return devices;
         } catch (IOException | RuntimeException e) {
@@ -166,7 +174,12 @@ public final class NodeDisks {
     }
 
     /// Sends a disk in the format of [DiskExport]. An attached disk is sent as it is at this moment.
-    public void export(String deployment, String id, OutputStream out) throws IOException {
+    ///
+    /// @param selector `ID`, or `ID/NAME` for a data disk
+    public void export(String deployment, String selector, OutputStream out) throws IOException {
+        String[] parts = selector.split("/", 2);
+        String id = parts[0];
+        String name = parts.length == 2 ? parts[1] : "";
         String machine = machine(deployment);
         StoredDisk disk = find(machine, id);
         try (Unpacked image = unpack(image(deployment, id))) {
@@ -174,32 +187,34 @@ public final class NodeDisks {
             Optional<NodeDevices> devices =
                     attached(machine).filter(open -> open.stored().id().equals(id));
             if (devices.isPresent()) {
-                exportCopy(base, devices.get(), out);
+                exportCopy(base, devices.get(), name, out);
                 return;
             }
             try (Closeable _ = store().lock(disk)) {
-                send(base, disk.folder(), out);
+                send(base, disk.folder(), name, out);
             }
         }
     }
 
-    private void exportCopy(Path base, NodeDevices devices, OutputStream out) throws IOException {
+    private void exportCopy(Path base, NodeDevices devices, String name, OutputStream out) throws IOException {
         Path folder = devices.stored().folder();
-        snapshots.needRoom(Disk.size(folder).written());
+        Disk source = devices.disk().disk(name);
+        snapshots.needRoom(
+                source.changed().stream().mapToLong(GuestDisk.Range::length).sum());
         Path frozen = AtomicFiles.temporary(folder.getParent());
         try {
-            try (DiskCopy copy = devices.disk().keep(frozen)) {
+            try (DiskCopy copy = source.keep(frozen)) {
                 copy.finish();
             }
-            send(base, frozen, out);
+            send(name.isEmpty() ? base : DiskSet.NO_IMAGE, frozen, "", out);
         } finally {
             Folders.remove(frozen);
         }
     }
 
-    private static void send(Path base, Path folder, OutputStream out) throws IOException {
-        try (Disk disk = Disk.open(base, folder, Disk.size(folder).capacity())) {
-            DiskExport.send(disk, out);
+    private static void send(Path base, Path folder, String name, OutputStream out) throws IOException {
+        try (DiskSet disks = DiskSet.open(base, folder, Disk.size(folder).capacity(), Map.of())) {
+            DiskExport.send(disks.disk(name), out);
         }
     }
 

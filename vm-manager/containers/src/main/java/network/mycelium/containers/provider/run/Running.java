@@ -50,6 +50,11 @@ final class Running implements AutoCloseable {
         deployment = changed;
     }
 
+    /// See [RuntimeTask#bootProblem].
+    String bootProblem() {
+        return task.bootProblem().get();
+    }
+
     int number() {
         return number;
     }

@@ -23,6 +23,12 @@ final class Verdict {
         if (isReady(running)) {
             return new Health(State.HEALTHY, "", document);
         }
+        if (container.state() == Container.State.RUNNING
+                && container.condition() == Condition.HEALTHY
+                && container.restarts() < RESTARTS
+                && running.deployment().machine().isPresent()) {
+            return new Health(State.STARTING, running.bootProblem(), document);
+        }
         boolean ended = container.state() == Container.State.ENDED;
         if (container.exitCode() == 0 && isDone(running)) {
             return new Health(State.HEALTHY, "completed", document);
@@ -43,6 +49,7 @@ final class Verdict {
                 && deployment.machine().isEmpty()
                 && deployment.restart() == Restart.ALWAYS;
         return running.container().condition() == Condition.HEALTHY
+                && running.bootProblem().isEmpty()
                 && (!isUnchecked || running.uptime().compareTo(STEADY) >= 0);
     }
 

@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.deploy;
 
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +25,16 @@ final class KnownMachine {
     /// What is directed now.
     final List<Directive> directed = new CopyOnWriteArrayList<>();
 
+    /// What nodes report of their hosts, by their names. A node without one runs an older version.
+    final Map<String, String> platforms = new HashMap<>();
+
     final Director director;
     final DeploymentDirectives directing;
     final ReplicaLocator places;
 
     /// @param copied whether it has a copy, on B
     KnownMachine(boolean copied) {
+        List.of("oak", "elm", "ash", "fir").forEach(name -> platforms.put(name, "x86-64-v4 Linux 6.12.0"));
         var none =
                 new DeploymentDirectives(ADDRESSES, Fakes.of(Director.class, Map.of("directives", given -> List.of())));
         Directive machine = none.directive(
@@ -63,7 +68,7 @@ final class KnownMachine {
                 name -> Optional.empty());
     }
 
-    private static Director.NodeReport node(String peer, String name, String runs) {
+    private Director.NodeReport node(String peer, String name, String runs) {
         return new Director.NodeReport(
                 peer,
                 name,
@@ -72,6 +77,7 @@ final class KnownMachine {
                 Set.of(),
                 Map.of(),
                 List.of(new Running(runs, "0.1.0", "ACTIVE", "")),
-                0);
+                0,
+                platforms.containsKey(name) ? Map.of("platform", platforms.get(name)) : Map.of());
     }
 }

@@ -13,6 +13,10 @@ final class MachineReader {
     static final int USUAL_MEMORY = 512;
 
     private static final int LARGEST_DISK = 512;
+    private static final int MAX_DATA_DISKS = 8;
+    private static final Pattern CPU = Pattern.compile("([A-Za-z0-9][A-Za-z0-9_.-]{0,62})?");
+    /// It is the disk's serial number, which has 20 characters at most.
+    private static final Pattern DISK_NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,19}");
     private static final Pattern LINE = Pattern.compile("[^\\p{Cntrl}]{0,1024}");
     private static final Pattern SECRET = Pattern.compile("(userdata_[0-9a-f]{16})?");
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{0,32}");
@@ -47,16 +51,42 @@ final class MachineReader {
                 machine.text("userData", ""),
                 machine.text("userDataSecret", "", SECRET, "a name that `container deploy` chose"),
                 machine.truth("ramBackup", false),
+                hardware(machine),
                 assigned(fields.object(Machine.Assigned.FIELD)));
         machine.done();
         return Optional.of(read);
+    }
+
+    private static Machine.Hardware hardware(Fields machine) {
+        List<Machine.DataDisk> disks = machine.objects("dataDisks", MAX_DATA_DISKS, MachineReader::dataDisk);
+        if (disks.stream().map(Machine.DataDisk::name).distinct().count() < disks.size()) {
+            throw machine.fault("dataDisks", "two disks have the same name");
+        }
+        return new Machine.Hardware(
+                machine.choice("firmware", Machine.Firmware.AUTO),
+                machine.text("cpuModel", "", CPU, "a CPU model, such as x86-64-v3"),
+                machine.choice("accelerator", Machine.Accelerator.AUTO),
+                disks,
+                machine.truth("bootCheck", true));
+    }
+
+    private static Machine.DataDisk dataDisk(Fields disk) {
+        for (String required : List.of("name", "sizeGiB")) {
+            if (!disk.has(required)) {
+                throw disk.fault(required, "a data disk requires a name and sizeGiB");
+            }
+        }
+        return new Machine.DataDisk(
+                disk.text("name", "", DISK_NAME, "a name of 1 to 20 lowercase letters, digits and hyphens"),
+                disk.number("sizeGiB", 1, 1, LARGEST_DISK));
     }
 
     private static Machine.Assigned assigned(Fields fields) {
         var assigned = new Machine.Assigned(
                 fields.truth("ownFence", false),
                 fields.text("diskOrder", "", DiskOrder.FORM, "an order that a `vm` command wrote"),
-                fields.text("cloudInit", "", HEX, "hexadecimal digits"));
+                fields.text("cloudInit", "", HEX, "hexadecimal digits"),
+                fields.text("cpuModel", "", CPU, "a CPU model"));
         fields.done();
         return assigned;
     }

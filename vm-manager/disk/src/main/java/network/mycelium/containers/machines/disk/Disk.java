@@ -188,6 +188,21 @@ public final class Disk implements GuestDisk, AutoCloseable {
         change(() -> clear(range.offset(), range.offset() + range.length()), hearing -> hearing.zeroed(range));
     }
 
+    /// Frees the written blocks in a range, which then read as zeros. Other blocks take no space, and zeroing them
+    /// would
+    /// make snapshots and standbys process all the free space of a guest.
+    void discard(Range range) throws IOException {
+        check(range.offset(), range.length());
+        long end = range.offset() + range.length();
+        for (long at = range.offset(); at < end; ) {
+            long alike = map.alike(at, end);
+            if (alike > 0) {
+                zero(new Range(at, alike - at));
+            }
+            at = Math.abs(alike);
+        }
+    }
+
     /// Of a block that is not in the map yet, the rest comes from the image first. Nobody reads it before it is whole.
     private void put(long offset, ByteBuffer from) throws IOException {
         if (!from.hasRemaining()) {

@@ -175,7 +175,7 @@ final class Requests implements Runnable {
                 // What is no whole block may stay.
                 long first = (request.offset + BlockMap.BLOCK - 1) / BlockMap.BLOCK * BlockMap.BLOCK;
                 long last = end == disk.bytes() ? end : end / BlockMap.BLOCK * BlockMap.BLOCK;
-                finish(request, () -> disk.zero(new Range(first, Math.max(0, last - first))));
+                finish(request, () -> disk.discard(new Range(Math.min(first, last), Math.max(0, last - first))));
             }
             case WRITE_ZEROES -> finish(request, () -> disk.zero(new Range(request.offset, request.bytes())));
             default -> finish(request, disk::flush);

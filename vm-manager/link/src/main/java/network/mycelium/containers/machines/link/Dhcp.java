@@ -30,6 +30,7 @@ record Dhcp(Lease lease) {
     private static final byte REQUESTED = 50;
     private static final byte TYPE = 53;
     private static final byte SERVER_ID = 54;
+    private static final byte ARCHITECTURE = 93;
     private static final byte END = (byte) 255;
 
     /// @param message of the client, without the headers below
@@ -43,6 +44,10 @@ record Dhcp(Lease lease) {
         Map<Byte, ByteBuffer> options = options(message.slice(at + OPTIONS, message.remaining() - OPTIONS));
         ByteBuffer type = options.get(TYPE);
         if (type == null || type.remaining() != 1 || number(options, SERVER_ID, router()) != router()) {
+            return Optional.empty();
+        }
+        if (options.containsKey(ARCHITECTURE)) {
+            // Firmware that tries a network boot. With an address it would be taken for a booted guest.
             return Optional.empty();
         }
         int own = Packet.number(lease.address());

@@ -76,6 +76,13 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
         send(packet, true);
     }
 
+    /// Whether the guest responds at its address. Each call sends a probe, whose response a later call reports.
+    public boolean isGuestUp() {
+        boolean isUp = segment.presence().probed(System.nanoTime());
+        segment.probe();
+        return isUp;
+    }
+
     /// How many packets and frames were dropped: wrong ones, and those for which there was no room.
     public long dropped() {
         return dropped.get();
@@ -146,6 +153,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
     }
 
     private void connected(SocketChannel now) {
+        segment.presence().reset();
         synchronized (in) {
             synchronized (out) {
                 channel = now;

@@ -16,6 +16,7 @@ final class Segment {
 
     private final Lease lease;
     private final Dhcp dhcp;
+    private final GuestPresence presence = new GuestPresence();
     private final int own;
     private final Consumer<ByteBuffer> machine;
     private final Consumer<ByteBuffer> outward;
@@ -36,6 +37,19 @@ final class Segment {
 
     private static ByteBuffer card(ByteBuffer frame, long card) {
         return frame.putShort((short) (card >> 32)).putInt((int) card);
+    }
+
+    GuestPresence presence() {
+        return presence;
+    }
+
+    /// Sends an ARP request for the guest's address. Thread-safe.
+    void probe() {
+        ByteBuffer request = ByteBuffer.allocate(HEADER + 28);
+        card(card(request, lease.hardware()), NODE).putShort(ARP);
+        card(request.putLong(0x0001_0800_0604_0001L), NODE).putInt(Packet.number(lease.router()));
+        card(request, 0L).putInt(own);
+        machine.accept(request.flip());
     }
 
     /// Writes what stands before a packet to the machine.
@@ -61,6 +75,12 @@ final class Segment {
     /// Says that this node has each address but the machine's own.
     private boolean arp(ByteBuffer question) {
         int at = question.position();
+        if (question.remaining() >= 28
+                && question.getLong(at) == 0x0001_0800_0604_0002L
+                && question.getInt(at + 14) == own) {
+            presence.responded();
+            return true;
+        }
         if (question.remaining() < 28 || question.getLong(at) != 0x0001_0800_0604_0001L) {
             return false;
         }

@@ -52,6 +52,38 @@ class SegmentTest {
     }
 
     @Test
+    void a_guest_is_up_while_it_responds_to_probes() {
+        GuestPresence presence = segment.presence();
+        long timeout = GuestPresence.TIMEOUT.toNanos();
+        segment.probe();
+        assertThat(heard)
+                .containsExactly((CARD + NODE + "0806 0001080006040001" + NODE + "0a600001 000000000000 0a600510")
+                        .replace(" ", ""));
+        String response = NODE + CARD + "0806 0001080006040002" + CARD + "%s" + NODE + "0a600001";
+        take(response.formatted("0a600511"));
+        assertThat(presence.probed(0)).as("another address").isFalse();
+
+        take(response.formatted("0a600510"));
+        assertThat(presence.probed(10 * timeout)).isTrue();
+        assertThat(presence.probed(11 * timeout - 1)).isTrue();
+        assertThat(presence.probed(11 * timeout)).isFalse();
+
+        take(response.formatted("0a600510"));
+        presence.reset();
+        assertThat(presence.probed(12 * timeout)).as("QEMU restarted").isFalse();
+    }
+
+    @Test
+    void firmware_that_tries_a_network_boot_gets_no_address() {
+        String discover = "01010600" + "00".repeat(232) + "63825363" + "350101";
+        var dhcp = new Dhcp(LEASE);
+        assertThat(dhcp.answer(ByteBuffer.wrap(HexFormat.of().parseHex(discover))))
+                .isPresent();
+        assertThat(dhcp.answer(ByteBuffer.wrap(HexFormat.of().parseHex(discover + "5d020007"))))
+                .isEmpty();
+    }
+
+    @Test
     void packets_go_out_without_what_fills_up_their_frames() {
         String packet = hex(packet(OWN, ROUTER));
         assertThat(take(NODE + CARD + "0800" + packet + "00000000")).isTrue();

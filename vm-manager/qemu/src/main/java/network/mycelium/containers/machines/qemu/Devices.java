@@ -42,6 +42,11 @@ public interface Devices extends AutoCloseable {
         void close() throws IOException;
     }
 
+    /// Whether the guest responds at its address. A call may send a probe, whose response a later call reports.
+    default boolean isGuestUp() {
+        return true;
+    }
+
     /// Reads all frames that wait in the socket. The VM is paused and sends no more.
     void settle() throws IOException;
 

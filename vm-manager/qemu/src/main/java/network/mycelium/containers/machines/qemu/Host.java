@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import network.mycelium.containers.machines.qemu.spec.Boot;
+import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.runtime.spec.Builder;
@@ -16,7 +17,12 @@ public interface Host {
     Boot boot(MachineSpec spec) throws IOException;
 
     /// Serves its disk and takes its cable, from now on. Called again for a machine that outlived this process.
-    Devices devices(MachineSpec spec, Boot boot, Sockets sockets) throws IOException;
+    Devices devices(Description description, Boot boot, Sockets sockets) throws IOException;
+
+    /// The name of a VM's deployment.
+    default String deployment(MachineSpec spec) {
+        return spec.name();
+    }
 
     /// A library that each QEMU loads, as to tell which pages of its memory were written. QEMU may use the device
     /// `/dev/userfaultfd` then.

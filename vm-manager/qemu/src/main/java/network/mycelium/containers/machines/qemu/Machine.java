@@ -22,6 +22,7 @@ import network.mycelium.ram.GuestOutput;
 /// its guest and its QEMU do.
 public final class Machine implements Guest {
     private final QemuProcess qemuProcess;
+    private final String deployment;
     private final Runnable forget;
     /// Pausing is exclusive: replication and snapshots take turns.
     private final Semaphore alone = new Semaphore(1);
@@ -29,7 +30,8 @@ public final class Machine implements Guest {
     private final AtomicLong turns = new AtomicLong();
 
     /// @param forget called when it is of no concern to this node's process any more
-    Machine(QemuProcess qemuProcess, Runnable forget) {
+    Machine(QemuProcess qemuProcess, String deployment, Runnable forget) {
+        this.deployment = deployment;
         this.qemuProcess = qemuProcess;
         this.forget = forget;
     }
@@ -37,6 +39,16 @@ public final class Machine implements Guest {
     @Override
     public String name() {
         return qemuProcess.name();
+    }
+
+    @Override
+    public String deployment() {
+        return deployment;
+    }
+
+    /// See [Devices#isGuestUp].
+    public boolean isGuestUp() {
+        return qemuProcess.devices.isGuestUp();
     }
 
     public MachineSpec spec() {

@@ -15,11 +15,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.program.QemuSandbox;
+import network.mycelium.containers.machines.qemu.seed.CloudInit;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.machines.qemu.spec.CommandLine;
 import network.mycelium.containers.machines.qemu.spec.Description;
+import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
+import network.mycelium.containers.machines.qemu.spec.Uefi;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
 import network.mycelium.containers.runtime.Runtime;
@@ -93,6 +96,10 @@ public final class Machines implements GuestHost {
         snapshot.description().with(qemu);
     }
 
+    public Qemu qemu() {
+        return qemu;
+    }
+
     /// One that runs, or is about to start again.
     public Optional<Machine> find(String name) {
         return Optional.ofNullable(machines.get(name));
@@ -128,7 +135,7 @@ public final class Machines implements GuestHost {
         if (Files.exists(sockets.waiting())) {
             throw new IOException("it waits for an incoming migration that was abandoned");
         }
-        Devices devices = host.devices(spec, host.boot(spec), sockets);
+        Devices devices = host.devices(description, host.boot(spec), sockets);
         Machine machine = run(new QemuProcess(description, sockets, container, devices, events(spec.name())));
         boolean done = false;
         try {
@@ -144,7 +151,10 @@ public final class Machines implements GuestHost {
     }
 
     private Machine run(QemuProcess qemuProcess) {
-        var machine = new Machine(qemuProcess, () -> machines.remove(qemuProcess.name()));
+        var machine = new Machine(
+                qemuProcess,
+                host.deployment(qemuProcess.description.spec()),
+                () -> machines.remove(qemuProcess.name()));
         machines.put(qemuProcess.name(), machine);
         return machine;
     }
@@ -155,6 +165,7 @@ public final class Machines implements GuestHost {
         Qemu its = description.with(qemu);
         var sockets = new Sockets(folder.resolve(spec.name()));
         Boot boot = host.boot(spec);
+        Optional<Uefi> uefi = Uefi.isUsed(spec.hardware(), boot) ? Optional.of(Uefi.find()) : Optional.empty();
         if (runtime.containers().stream().anyMatch(other -> other.id().equals(spec.name()))) {
             throw new IOException("A container or VM named " + spec.name() + " already exists");
         }
@@ -164,15 +175,19 @@ public final class Machines implements GuestHost {
             Files.createFile(sockets.waiting());
         }
         if (spec.cloudInit().isPresent()) {
-            Files.write(sockets.seed(), spec.cloudInit().get().disk(spec.name()));
+            CloudInit init = spec.cloudInit().get();
+            Hardware hardware = spec.hardware();
+            Files.write(
+                    sockets.seed(),
+                    hardware.isLegacy() ? init.disk(spec.name()) : init.disk(spec.name(), hardware.hostname()));
         }
-        Devices devices = host.devices(spec, boot, sockets);
+        Devices devices = host.devices(description, boot, sockets);
         QemuProcess qemuProcess;
         try {
             var container = QemuSandbox.of(
                             spec.name(),
                             folder,
-                            CommandLine.of(its, spec, boot),
+                            CommandLine.of(its, spec, boot, uefi),
                             mounts(sockets, boot),
                             limits(spec, its))
                     .labels(Map.of(LABEL, description.text()))

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import network.mycelium.containers.machines.qemu.spec.Boot;
+import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.runtime.spec.Builder;
@@ -44,8 +45,8 @@ final class TestHost implements Host, AutoCloseable {
     }
 
     @Override
-    public Devices devices(MachineSpec spec, Boot boot, Sockets sockets) throws IOException {
-        Path file = file(spec.name());
+    public Devices devices(Description description, Boot boot, Sockets sockets) throws IOException {
+        Path file = file(description.spec().name());
         if (!Files.exists(file)) {
             try (var made = new RandomAccessFile(file.toFile(), "rw")) {
                 made.setLength(DISK);

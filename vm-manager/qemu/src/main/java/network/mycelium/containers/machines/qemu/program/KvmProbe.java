@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -36,27 +37,47 @@ record KvmProbe(Path folder, Settings settings) {
         try {
             String said = cell(LONGEST, List.of(program, "--version"), List.of(), List.of())
                     .said();
-            if (Files.exists(Path.of(KVM))) {
-                Qemu accelerated = Qemu.of(program, said, "kvm");
-                if (boot(accelerated, LONGEST_KVM, List.of(KVM)).exitCode() == WORKS) {
-                    return accelerated;
-                }
+            Qemu accelerated = Qemu.of(program, said, "kvm");
+            boolean hasKvm = Files.exists(Path.of(KVM));
+            if (hasKvm && boot(accelerated, "", LONGEST_KVM).exitCode() == WORKS) {
+                return accelerated;
             }
             Qemu translating = Qemu.of(program, said, Qemu.TRANSLATION);
-            QemuSandbox.Result result = boot(translating, LONGEST, List.of());
+            long begun = System.nanoTime();
+            QemuSandbox.Result result = boot(translating, "", LONGEST);
             if (result.exitCode() != WORKS) {
                 throw new IOException("QEMU cannot start a VM on this host: " + result.lastLine());
             }
-            return translating;
+            // The result is cached until the host reboots, so a busy host must not be taken for one without KVM.
+            int seconds =
+                    (int) Duration.ofNanos(2 * (System.nanoTime() - begun)).toSeconds();
+            return hasKvm
+                            && seconds > LONGEST_KVM
+                            && boot(accelerated, "", seconds).exitCode() == WORKS
+                    ? accelerated
+                    : translating;
         } finally {
             Folders.remove(folder);
         }
     }
 
-    private QemuSandbox.Result boot(Qemu qemu, int seconds, List<String> devices) throws IOException {
+    void checkCpu(Qemu qemu, String model) throws IOException {
+        try {
+            QemuSandbox.Result result = boot(qemu, model, LONGEST);
+            if (result.exitCode() != WORKS) {
+                throw new IOException("This node cannot provide the CPU model %s with %s: %s"
+                        .formatted(model, qemu.accelerator(), result.lastLine()));
+            }
+        } finally {
+            Folders.remove(folder);
+        }
+    }
+
+    private QemuSandbox.Result boot(Qemu qemu, String cpuModel, int seconds) throws IOException {
+        List<String> devices = qemu.accelerator().equals(Qemu.TRANSLATION) ? List.of() : List.of(KVM);
         Path disk = Files.write(Files.createDirectories(folder).resolve("disk"), disk());
         var command = new ArrayList<>(List.of(qemu.program()));
-        command.addAll(qemu.hardware());
+        command.addAll(qemu.hardware(cpuModel));
         command.addAll(List.of("-m", "16M", "-device", "isa-debug-exit,iobase=0xf4,iosize=4"));
         command.addAll(List.of("-drive", "if=virtio,format=raw,read-only=on,file=/disk"));
         return cell(seconds, command, List.of(new Mount(disk, "/disk", true, false)), devices);

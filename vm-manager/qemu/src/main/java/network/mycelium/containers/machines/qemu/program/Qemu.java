@@ -23,8 +23,10 @@ public record Qemu(String program, String machine, String accelerator) {
     /// Translated code, beside the guest's memory; the usual size would be a quarter of the host's.
     private static final int TRANSLATED_MEBIBYTES = 64;
 
-    /// The CPU features that current distributions require (x86-64-v2) and that every host has.
-    private static final String PROCESSOR = "qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt";
+    /// The machine type of the oldest supported QEMU, which every node can therefore create.
+    private static final String PORTABLE = MACHINE + "7.2";
+    /// QEMU removes a machine type after six years.
+    private static final String WITHOUT_PORTABLE = MACHINE + "13.0";
     /// In the runtime directory, which does not survive a reboot.
     private static final String KEPT = "qemu";
 
@@ -49,7 +51,9 @@ public record Qemu(String program, String machine, String accelerator) {
     }
 
     /// What all machines of this QEMU have, and its trial.
-    public List<String> hardware() {
+    ///
+    /// @param cpuModel empty for that of older versions
+    public List<String> hardware(String cpuModel) {
         boolean translates = accelerator.equals(TRANSLATION);
         return List.of(
                 "-nodefaults",
@@ -61,7 +65,22 @@ public record Qemu(String program, String machine, String accelerator) {
                 "-accel",
                 translates ? "tcg,thread=multi,tb-size=" + TRANSLATED_MEBIBYTES : accelerator,
                 "-cpu",
-                PROCESSOR);
+                CpuModels.argument(cpuModel));
+    }
+
+    /// The machine type for a VM that should be able to move to a node with an older QEMU.
+    public String portableMachine() {
+        return makes(WITHOUT_PORTABLE) ? machine : PORTABLE;
+    }
+
+    /// Boots a small system with a CPU model, unless the model is known to work.
+    ///
+    /// @param folder for the trial; removed again
+    /// @throws IOException if this host cannot provide the model
+    public void checkCpu(String model, Path folder, Settings settings) throws IOException {
+        if (!model.isEmpty() && !(accelerator.equals(TRANSLATION) && CpuModels.PORTABLE.contains(model))) {
+            new KvmProbe(folder, settings).checkCpu(this, model);
+        }
     }
 
     /// Whether it is of this kind, and not of a later version than this QEMU.

@@ -16,6 +16,21 @@ public record CloudInit(List<String> keys, String userData, String instance) {
     private static final int LONGEST = 256 << 10;
     /// By this label cloud-init finds the disk.
     private static final String LABEL = "cidata";
+    /// A guest's system clock stops while the VM is paused, and its RTC does not. This only steps the clock forward.
+    /// A guest may have cached the disk, so a change of this text requires new virtual hardware.
+    private static final String CLOCK = """
+            #cloud-boothook
+            #!/bin/sh
+            [ ! -e /run/mycelium-clock ] || exit 0
+            cat >/run/mycelium-clock <<'LOOP'
+            while read -r rtc </sys/class/rtc/rtc0/since_epoch; do
+              [ "$rtc" -le $(($(date +%s) + 1)) ] || date -s "@$rtc" >/dev/null
+              sleep 1
+            done
+            LOOP
+            systemd-run --quiet --no-block --unit mycelium-clock -p DefaultDependencies=no \\
+              /bin/sh /run/mycelium-clock 2>/dev/null || setsid sh /run/mycelium-clock </dev/null >/dev/null 2>&1 &
+            """;
 
     public CloudInit {
         keys = List.copyOf(keys);
@@ -28,11 +43,22 @@ public record CloudInit(List<String> keys, String userData, String instance) {
         this(keys, userData, "");
     }
 
-    /// @param hostname that the system takes
-    public byte[] disk(String hostname) {
+    /// The disk of a VM with the hardware of older versions, whose bytes must stay the same.
+    public byte[] disk(String machine) {
+        return FatDisk.of(LABEL, files(machine, machine));
+    }
+
+    /// A disk that also has vendor data, which corrects the guest's clock after pauses.
+    public byte[] disk(String machine, String hostname) {
+        Map<String, byte[]> files = files(machine, hostname);
+        files.put("vendor-data", bytes(CLOCK));
+        return FatDisk.of(LABEL, files);
+    }
+
+    private Map<String, byte[]> files(String machine, String hostname) {
         // JSON is YAML, too, and knows how to quote.
         var metaData = new LinkedHashMap<String, Object>();
-        metaData.put("instance-id", instance.isEmpty() ? hostname : hostname + "-" + instance);
+        metaData.put("instance-id", instance.isEmpty() ? machine : machine + "-" + instance);
         metaData.put("local-hostname", hostname);
         metaData.put("public-keys", keys);
         var card = Map.of("match", Map.of("name", "e*"), "dhcp4", true);
@@ -41,7 +67,7 @@ public record CloudInit(List<String> keys, String userData, String instance) {
         files.put("meta-data", bytes(Json.write(metaData)));
         files.put("user-data", bytes(userData.isEmpty() ? "#cloud-config\n" : userData));
         files.put("network-config", bytes(Json.write(network)));
-        return FatDisk.of(LABEL, files);
+        return files;
     }
 
     private static byte[] bytes(String text) {

@@ -3,6 +3,7 @@ package network.mycelium.containers.machines.qemu.spec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 
 /// QEMU's arguments. The same arguments give the same VM, so one QEMU can resume where another stopped.
@@ -28,9 +29,10 @@ public final class CommandLine {
 
     private CommandLine() {}
 
-    public static List<String> of(Qemu qemu, MachineSpec spec, Boot boot) {
+    /// @param uefi empty for BIOS
+    public static List<String> of(Qemu qemu, MachineSpec spec, Boot boot, Optional<Uefi> uefi) {
         var words = new ArrayList<>(List.of("sh", "-c", SCRIPT, "machine", qemu.program()));
-        words.addAll(qemu.hardware());
+        words.addAll(qemu.hardware(spec.hardware().cpuModel()));
         long memory = spec.memoryBytes() >> 20;
         words.addAll(List.of("-name", spec.name(), "-m", memory + "M", "-smp", Integer.toString(spec.processors())));
         words.addAll(List.of(
@@ -45,6 +47,14 @@ public final class CommandLine {
         network(words, spec);
         spec.cloudInit().ifPresent(init -> seed(words));
         kernel(words, spec, boot);
+        // Last, so that the devices above keep their PCI addresses, and the guest its interface names.
+        dataDisks(words, spec.hardware().dataDisks());
+        if (!spec.hardware().isLegacy()) {
+            // GRUB's gfxterm requires a display. This one is in the guest's memory, so checkpoints have only its
+            // changes.
+            words.addAll(List.of("-device", "ramfb"));
+        }
+        uefi.ifPresent(firmware -> flash(words, firmware));
         return words;
     }
 
@@ -57,13 +67,31 @@ public final class CommandLine {
                 "chardev=monitor,mode=control"));
     }
 
+    private static void nbd(List<String> words, String node, Path socket) {
+        words.add("-blockdev");
+        words.add(
+                "driver=nbd,node-name=" + node + ",discard=unmap,open-timeout=5,reconnect-delay=" + RECONNECT_SECONDS
+                        + ",server.type=unix,server.path=" + socket);
+    }
+
     private static void disk(List<String> words) {
-        words.addAll(List.of(
-                "-blockdev",
-                "driver=nbd,node-name=disk,open-timeout=5,reconnect-delay=" + RECONNECT_SECONDS
-                        + ",server.type=unix,server.path=" + Sockets.INSIDE.disk(),
-                "-device",
-                "virtio-blk-pci,drive=disk,bootindex=1,rerror=stop,werror=stop"));
+        nbd(words, "disk", Sockets.INSIDE.disk());
+        words.addAll(List.of("-device", "virtio-blk-pci,drive=disk,bootindex=1,rerror=stop,werror=stop"));
+    }
+
+    private static void dataDisks(List<String> words, List<String> names) {
+        for (int i = 0; i < names.size(); i++) {
+            nbd(words, "data" + i, Sockets.INSIDE.dataDisk(i));
+            words.addAll(List.of(
+                    "-device",
+                    "virtio-blk-pci,drive=data%s,serial=%s,rerror=stop,werror=stop".formatted(i, names.get(i))));
+        }
+    }
+
+    private static void flash(List<String> words, Uefi uefi) {
+        words.addAll(List.of("-blockdev", "driver=file,node-name=code,read-only=on,filename=" + uefi.code()));
+        nbd(words, "variables", Sockets.INSIDE.uefiVariables());
+        words.addAll(List.of("-machine", "pflash0=code,pflash1=variables"));
     }
 
     private static void seed(List<String> words) {

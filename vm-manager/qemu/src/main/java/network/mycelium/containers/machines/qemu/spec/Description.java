@@ -6,17 +6,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.containers.machines.qemu.program.CpuModels;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 
 /// A machine with the hardware that its guest has seen: all that another node needs to make the same.
-public record Description(MachineSpec spec, String machine, String accelerator) {
+///
+/// @param hostCpu what the guest sees of its host's CPU; empty under TCG, or if an older version booted it
+public record Description(MachineSpec spec, String machine, String accelerator, String hostCpu) {
+    /// Follows the accelerator of a VM with newer hardware. Older versions then refuse the VM, instead of creating a
+    /// standby that could not resume.
+    private static final String NEWER = " and the virtual hardware of a newer Mycelium";
     private static final int LONGEST = 1 << 20;
 
+    /// The VM as it boots on this node. [#with] fails if it requires an accelerator that this node lacks.
     public static Description of(MachineSpec spec, Qemu qemu) {
-        return new Description(spec, qemu.machine(), qemu.accelerator());
+        Hardware hardware = spec.hardware();
+        String accelerator = hardware.accelerator().equals(Hardware.AUTO) ? qemu.accelerator() : hardware.accelerator();
+        return new Description(
+                spec,
+                hardware.isLegacy() ? qemu.machine() : qemu.portableMachine(),
+                accelerator,
+                accelerator.equals(Qemu.TRANSLATION) ? "" : CpuModels.ofHost(hardware.cpuModel()));
     }
 
     public String text() {
@@ -36,7 +49,13 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
             text.put("instance", init.instance());
         });
         text.put("machine", machine);
-        text.put("accelerator", accelerator);
+        text.put("accelerator", spec.hardware().isLegacy() ? accelerator : accelerator + NEWER);
+        if (!spec.hardware().isLegacy()) {
+            text.put("hardware", spec.hardware().fields());
+        }
+        if (!hostCpu.isEmpty()) {
+            text.put("hostCpu", hostCpu);
+        }
         return text;
     }
 
@@ -73,8 +92,19 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
                     && map.get("arguments") instanceof String arguments
                     && map.get("machine") instanceof String machine
                     && map.get("accelerator") instanceof String accelerator) {
-                var spec = new MachineSpec(name, image, memory, Math.toIntExact(processors), arguments, cloudInit(map));
-                return new Description(spec, machine, accelerator);
+                var spec = new MachineSpec(
+                        name,
+                        image,
+                        memory,
+                        Math.toIntExact(processors),
+                        arguments,
+                        cloudInit(map),
+                        map.get("hardware") instanceof Map<?, ?> hardware ? Hardware.of(hardware) : Hardware.LEGACY);
+                return new Description(
+                        spec,
+                        machine,
+                        accelerator.replace(NEWER, ""),
+                        map.get("hostCpu") instanceof String cpu ? cpu : "");
             }
             throw new IOException("Invalid VM description: a field is missing");
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -99,6 +129,11 @@ public record Description(MachineSpec spec, String machine, String accelerator) 
         if (!here.makes(machine)) {
             throw new IOException(spec.name() + " has the machine type " + machine + ", but this node's QEMU supports "
                     + here.machine() + " at most; update QEMU");
+        }
+        String cpu = hostCpu.isEmpty() ? "" : CpuModels.ofHost(spec.hardware().cpuModel());
+        if (!cpu.equals(hostCpu)) {
+            throw new IOException(
+                    "%s booted on the CPU %s, and cannot resume on %s".formatted(spec.name(), hostCpu, cpu));
         }
         return new Qemu(here.program(), machine, accelerator);
     }

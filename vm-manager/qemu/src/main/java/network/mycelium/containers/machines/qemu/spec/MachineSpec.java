@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
@@ -17,7 +18,13 @@ import network.mycelium.containers.machines.qemu.seed.CloudInit;
 /// @param arguments further words on the kernel's command line, if the image brings a kernel; may be empty
 /// @param cloudInit what its system makes of itself, if it has cloud-init
 public record MachineSpec(
-        String name, String image, long memoryBytes, int processors, String arguments, Optional<CloudInit> cloudInit) {
+        String name,
+        String image,
+        long memoryBytes,
+        int processors,
+        String arguments,
+        Optional<CloudInit> cloudInit,
+        Hardware hardware) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     /// What Linux needs to start.
@@ -43,6 +50,36 @@ public record MachineSpec(
             throw new IllegalArgumentException(
                     name + " requires kernel arguments on one line of at most " + LONGEST_ARGUMENTS + " characters");
         }
+    }
+
+    /// A VM with the hardware of older versions.
+    public MachineSpec(
+            String name,
+            String image,
+            long memoryBytes,
+            int processors,
+            String arguments,
+            Optional<CloudInit> cloudInit) {
+        this(name, image, memoryBytes, processors, arguments, cloudInit, Hardware.LEGACY);
+    }
+
+    /// Whether a VM that booted with this specification may resume where another is wanted. The instance ID of
+    /// cloud-init may differ, and so may the hardware if an older version booted the VM.
+    public boolean resumesAs(MachineSpec wanted) {
+        return name.equals(wanted.name)
+                && image.equals(wanted.image)
+                && memoryBytes == wanted.memoryBytes
+                && processors == wanted.processors
+                && arguments.equals(wanted.arguments)
+                && seedContent().equals(wanted.seedContent())
+                && (hardware.equals(wanted.hardware)
+                        || hardware.isLegacy() && wanted.hardware.dataDisks().isEmpty());
+    }
+
+    private CloudInit seedContent() {
+        return cloudInit
+                .map(init -> new CloudInit(init.keys(), init.userData()))
+                .orElse(new CloudInit(List.of(), ""));
     }
 
     /// Of its network card: made of its name, so that it is the same wherever the machine runs.

@@ -23,6 +23,16 @@ public record Sockets(Path folder) {
         return folder.resolve("disk");
     }
 
+    /// The same for a data disk, by its position in [Hardware#dataDisks].
+    public Path dataDisk(int index) {
+        return folder.resolve("data" + index);
+    }
+
+    /// The same for the UEFI variables.
+    public Path uefiVariables() {
+        return folder.resolve("uefi");
+    }
+
     /// The machine listens there for the other end of its network cable: frames, each after its length in four bytes.
     public Path network() {
         return folder.resolve("network");

@@ -30,7 +30,7 @@ class CommandLineTest {
 
     @Test
     void qemu_is_told_all_of_a_machine_and_opens_no_port() {
-        String words = String.join(" ", CommandLine.of(QEMU, PLAIN, Boot.of(Path.of("disk"))));
+        String words = String.join(" ", CommandLine.of(QEMU, PLAIN, Boot.of(Path.of("disk")), Optional.empty()));
         for (String part : List.of(
                 "-machine pc-i440fx-7.2 -accel tcg",
                 "-name web -m 512M -smp 2",
@@ -46,7 +46,7 @@ class CommandLineTest {
     @Test
     void an_image_may_bring_a_kernel_and_a_machine_words_for_it() {
         var boot = new Boot(Path.of("disk"), Optional.of(Path.of("k")), Optional.of(Path.of("i")), "console=ttyS0");
-        List<String> words = CommandLine.of(QEMU, spec("web", 64 << 20, 1, "quiet, please"), boot);
+        List<String> words = CommandLine.of(QEMU, spec("web", 64 << 20, 1, "quiet, please"), boot, Optional.empty());
         assertEquals("console=ttyS0 quiet, please", words.get(words.indexOf("-append") + 1));
         assertEquals("/boot/initramfs", words.get(words.indexOf("-initrd") + 1));
     }
@@ -91,7 +91,7 @@ class CommandLineTest {
     }
 
     private static String refusal(String machine, String accelerator) {
-        return assertThrows(IOException.class, () -> new Description(PLAIN, machine, accelerator).with(QEMU))
+        return assertThrows(IOException.class, () -> new Description(PLAIN, machine, accelerator, "").with(QEMU))
                 .getMessage();
     }
 }

@@ -1,0 +1,59 @@
+package network.mycelium.containers.machines.qemu.image;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskLayoutTest {
+    @TempDir
+    Path temp;
+
+    private String write(byte[] disk) throws IOException {
+        return DiskLayout.write(
+                Files.write(temp.resolve("disk"), disk), Files.createTempDirectory(temp, "layout"), 1 << 20);
+    }
+
+    private static ByteBuffer qcow2() {
+        return ByteBuffer.allocate(512).putInt(0, 0x514649FB).putInt(4, 3).putLong(24, 1 << 20);
+    }
+
+    @Test
+    void the_digest_depends_on_the_content_alone() throws IOException {
+        String first = write(qcow2().array());
+        assertEquals(first, write(qcow2().array()));
+        assertNotEquals(first, write(qcow2().put(511, (byte) 1).array()));
+    }
+
+    @Test
+    void a_file_that_refers_to_another_or_is_compressed_is_refused() {
+        Map.of(
+                        "backing file", qcow2().putLong(8, 200).array(),
+                        "external data file", qcow2().putLong(72, 4).array(),
+                        "is compressed", new byte[] {(byte) 0xfd, '7', 'z', 'X', 'Z', 0})
+                .forEach((reason, disk) -> {
+                    String why =
+                            assertThrows(IOException.class, () -> write(disk)).getMessage();
+                    assertTrue(why.startsWith(temp.resolve("disk").toString()) && why.contains(reason), why);
+                });
+    }
+
+    @Test
+    void tar_reads_the_size_of_a_disk_of_more_than_8_gib() throws Exception {
+        Path tar = Files.write(temp.resolve("layer"), DiskLayout.header("disk/disk.img", '0', 9L << 30));
+        Process list = new ProcessBuilder("tar", "-tvf", tar.toString())
+                .redirectErrorStream(true)
+                .start();
+        String listed = new String(list.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(listed.contains(" 9663676416 ") && listed.contains("disk/disk.img"), listed);
+    }
+}
