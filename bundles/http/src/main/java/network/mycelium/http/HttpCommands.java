@@ -55,6 +55,7 @@ public final class HttpCommands implements CommandGroup {
                                                 .orElse("read-only"),
                                         "The access level of the token")
                                 .option("--operator", "Grant full access and the right to sign with the node's key")
+                                .option("--namespaces NAMESPACE,...", "Allow only the commands on deployments in these namespaces")
                                 .option(
                                         "--ttl|--days DURATION",
                                         duration(ChronoUnit.DAYS)
@@ -84,11 +85,15 @@ public final class HttpCommands implements CommandGroup {
         if (signs && a.has("--access")) {
             throw new UsageException("Options --operator and --access are mutually exclusive.");
         }
+        List<String> namespaces = a.list("--namespaces", "");
+        if (a.has("--namespaces") && namespaces.isEmpty()) {
+            throw new UsageException("Option --namespaces requires at least one namespace.");
+        }
         Tokens.Made made = tokens.make(
                 a.text("NAME"),
                 signs ? Access.FULL : Access.parse(a.text("--access")),
                 signs,
-                Optional.of(a.duration("--ttl")).filter(ttl -> !ttl.isZero()));
+                Optional.of(a.duration("--ttl")).filter(ttl -> !ttl.isZero()), namespaces);
         Map<String, Object> values = values(made.token());
         values.put("token", made.secret());
         return Table.single(values);
@@ -98,7 +103,7 @@ public final class HttpCommands implements CommandGroup {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", token.name());
         values.put("id", token.id());
-        values.put("access", token.signs() ? "operator" : token.access().text());
+        values.put("access", (token.signs() ? "operator" : token.access().text()) + (token.namespaces().isEmpty() ? "" : " in " + String.join(",", token.namespaces())));
         values.put("made", token.made());
         values.put("expires", token.expires());
         return values;

@@ -88,12 +88,14 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         if (config.port() < 0 || config.port() > 0xffff || config.max_connections() < 1) {
             throw new IllegalArgumentException("port must be 0 to 65535, and max.connections at least 1.");
         }
+        var paths = new LimitedPaths(runner);
         var access = new AccessFilter(
                 new Origins(List.of(config.hosts())),
                 tokens,
                 attempts,
                 config.metrics_open(),
-                new LimitedPaths(runner));
+                paths,
+                paths::isScoped);
         return new WebServer(context, host, config.port(), tls(), config.max_connections(), access);
     }
 

@@ -48,6 +48,7 @@ public final class TestWeb implements AutoCloseable {
                         Constants.FRAMEWORK_STORAGE, home.resolve("framework").toString()));
         framework.start();
         tokens = new Tokens(home.resolve("tokens"), clock);
+        var paths = new LimitedPaths(new TestRunner(words -> TestRunner.answer(0, "")));
         server = new WebServer(
                 framework.getBundleContext(),
                 InetAddress.getLoopbackAddress(),
@@ -59,7 +60,8 @@ public final class TestWeb implements AutoCloseable {
                         tokens,
                         new FailedAttempts(() -> 0),
                         false,
-                        new LimitedPaths(new TestRunner(words -> TestRunner.answer(0, "")))));
+                        paths,
+                        paths::isScoped));
     }
 
     public ServiceRegistration<?> serve(String pattern, Servlet servlet) {

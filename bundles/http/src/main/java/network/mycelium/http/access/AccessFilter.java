@@ -35,10 +35,13 @@ public final class AccessFilter extends HttpFilter {
     private final transient FailedAttempts attempts;
     private final boolean metricsOpen;
     private final transient Predicate<String> limited;
+    private final transient Predicate<String> scoped;
 
     /// @param limited whether a path is that of a command for limited access
+    /// @param scoped whether a path is that of a command that a token with namespaces may call
     public AccessFilter(
-            Origins origins, Tokens tokens, FailedAttempts attempts, boolean metricsOpen, Predicate<String> limited) {
+            Origins origins, Tokens tokens, FailedAttempts attempts, boolean metricsOpen, Predicate<String> limited, Predicate<String> scoped) {
+        this.scoped = scoped;
         this.limited = limited;
         this.origins = origins;
         this.tokens = tokens;
@@ -69,6 +72,12 @@ public final class AccessFilter extends HttpFilter {
                 .flatMap(value -> tokens.find(value.substring(BEARER.length()).strip()));
         if (token.isEmpty()) {
             refuse(request, response, authorization != null);
+        } else if (!token.get().namespaces().isEmpty() && !scoped.test(request.getRequestURI())) {
+            Replies.error(
+                    response,
+                    HttpServletResponse.SC_FORBIDDEN,
+                    "The token %s is limited to namespaces: it can call only the commands that have the option %s."
+                            .formatted(token.get().name(), Token.SCOPE_OPTION));
         } else if (!token.get().allows(least(request))) {
             Replies.error(
                     response, HttpServletResponse.SC_FORBIDDEN, token.get().refusal("this request", least(request)));

@@ -27,6 +27,7 @@ public final class Tokens {
     static final String PREFIX = "mycelium-http-";
     /// At most; then some must be revoked.
     static final int MAX = 256;
+    static final String NAMESPACE = "[a-z0-9][a-z0-9-]{0,62}";
     /// How long before its end a token is reported.
     private static final Duration NOTICE = Duration.ofDays(7);
 
@@ -61,8 +62,19 @@ public final class Tokens {
     }
 
     /// @param signs whether its bearer may have the node sign
-    public synchronized Made make(String name, Access access, boolean signs, Optional<Duration> life)
+    public Made make(String name, Access access, boolean signs, Optional<Duration> life) throws IOException {
+        return make(name, access, signs, life, List.of());
+    }
+
+    /// @param namespaces see [Token#namespaces]
+    public synchronized Made make(String name, Access access, boolean signs, Optional<Duration> life, List<String> namespaces)
             throws IOException {
+        for (String namespace : namespaces) {
+            if (!namespace.matches(NAMESPACE)) {
+                throw new IllegalArgumentException(
+                        "Invalid namespace \"%s\": expected lowercase letters, digits and hyphens.".formatted(namespace));
+            }
+        }
         if (!name.matches(NAME)) {
             throw new IllegalArgumentException(
                     "Invalid token name \"%s\": expected at most 64 letters, digits, spaces, dots and dashes."
@@ -83,7 +95,7 @@ public final class Tokens {
         byte[] id = new byte[4];
         random.nextBytes(id);
         var token =
-                new Token(HexFormat.of().formatHex(id), name, access, signs, now, life.map(now::plus), hash(secret));
+                new Token(HexFormat.of().formatHex(id), name, access, signs, now, life.map(now::plus), hash(secret), namespaces);
         tokens.add(token);
         save(tokens);
         return new Made(token, secret);

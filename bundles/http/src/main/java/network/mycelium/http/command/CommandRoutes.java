@@ -1,5 +1,6 @@
 package network.mycelium.http.command;
 
+import network.mycelium.http.access.Token;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -143,6 +144,21 @@ final class CommandRoutes {
         }
         list.forEach(word -> words.add(positional(text(word))));
         return words;
+    }
+
+    /// Adds the limit of a token with namespaces. It comes first, so that no other argument can take it as a value.
+    ///
+    /// @throws UsageException if the caller has set that option too
+    static List<String> scoped(List<String> words, List<String> namespaces) {
+        if (namespaces.isEmpty()) {
+            return words;
+        }
+        if (words.stream().anyMatch(word -> word.startsWith(Token.SCOPE_OPTION))) {
+            throw new UsageException("The token sets %s: omit that option.".formatted(Token.SCOPE_OPTION));
+        }
+        List<String> all = new ArrayList<>(words);
+        all.addAll(2, List.of(Token.SCOPE_OPTION, String.join(",", namespaces)));
+        return all;
     }
 
     private static List<String> start(Route route) {

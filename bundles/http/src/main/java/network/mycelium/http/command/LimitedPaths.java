@@ -1,5 +1,7 @@
 package network.mycelium.http.command;
 
+import network.mycelium.http.access.Token;
+import java.util.Optional;
 import java.util.function.Predicate;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandRunner;
@@ -17,9 +19,15 @@ public final class LimitedPaths implements Predicate<String> {
 
     @Override
     public boolean test(String path) {
-        return path.startsWith(ROOT)
-                && routes.find(runner.commands(), path.substring(ROOT.length()))
-                        .filter(route -> route.access() == Access.LIMITED)
-                        .isPresent();
+        return route(path).filter(route -> route.access() == Access.LIMITED).isPresent();
+    }
+
+    /// Whether a path is that of a command that can be limited to namespaces.
+    public boolean isScoped(String path) {
+        return route(path).filter(route -> route.command().valued().contains(Token.SCOPE_OPTION)).isPresent();
+    }
+
+    private Optional<CommandRoutes.Route> route(String path) {
+        return path.startsWith(ROOT) ? routes.find(runner.commands(), path.substring(ROOT.length())) : Optional.empty();
     }
 }

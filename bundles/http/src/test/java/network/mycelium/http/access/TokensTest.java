@@ -1,5 +1,6 @@
 package network.mycelium.http.access;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,6 +37,12 @@ class TokensTest {
                 .doesNotContain(made.secret())
                 .contains("grafana");
         assertThat(Files.getPosixFilePermissions(home.resolve("http/tokens"))).hasSize(2);
+    }
+
+    @Test
+    void a_token_keeps_its_namespaces_after_a_restart() throws Exception {
+        Tokens.Made made = at(NOW).make("ci", Access.FULL, true, Optional.empty(), List.of("shop", "blog"));
+        assertThat(at(NOW).find(made.secret()).orElseThrow().namespaces()).containsExactly("shop", "blog");
     }
 
     @Test

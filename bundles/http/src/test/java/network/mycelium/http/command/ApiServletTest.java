@@ -1,5 +1,6 @@
 package network.mycelium.http.command;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
@@ -75,6 +76,20 @@ class ApiServletTest {
         assertThat(web.get("/api/v1/test/look?none=1", reader).statusCode()).isEqualTo(400);
         assertThat(web.post("/api/v1/test/change", operator, "[").statusCode()).isEqualTo(400);
         assertThat(given.get()).isNull();
+    }
+
+    @Test
+    void a_token_with_namespaces_reaches_only_commands_that_apply_them() throws Exception {
+        String tenant = web.tokens
+                .make("tenant", Access.FULL, true, Optional.empty(), List.of("shop", "blog"))
+                .secret();
+        assertThat(web.get("/api/v1/test/look", tenant).statusCode()).isEqualTo(403);
+        assertThat(web.get("/metrics", tenant).statusCode()).isEqualTo(403);
+        assertThat(web.post("/api/v1/test/sign", tenant, "{\"options\":{\"within\":\"bank\"}}").statusCode())
+                .isEqualTo(400);
+        assertThat(given.get()).isNull();
+        assertThat(web.post("/api/v1/test/sign", tenant, "{}").statusCode()).isEqualTo(200);
+        assertThat(given.get()).containsExactly("test", "sign", "--within", "shop,blog");
     }
 
     @Test
