@@ -120,7 +120,8 @@ public record Deployment(
                 key(), uid, revision, image, program, singleton, resources, volumes, config, secrets, health, restart,
                 security, pod, machine);
         // The ID of a container is a hash of this list, so a built-in driver adds nothing to it.
-        return driver.isBuiltIn() ? parts : List.of(parts, driver);
+        List<Object> driven = driver.isBuiltIn() ? parts : List.of(parts, driver);
+        return job.isEmpty() ? driven : List.of(driven, job.get());
     }
 
     /// The DNS name and host name of a replica. Two revisions that run side by side have different replica names.

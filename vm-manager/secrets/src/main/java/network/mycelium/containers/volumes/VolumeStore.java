@@ -51,6 +51,15 @@ public final class VolumeStore {
 
     private final AtomicLong changes = new AtomicLong();
 
+    private volatile Sizes sizes = (_, usual) -> usual;
+
+    /// Decides the size of each new volume.
+    public interface Sizes {
+        /// @param usual see [#limit]
+        /// @throws IOException if the volume must not be created
+        long of(String name, long usual) throws IOException;
+    }
+
     /// @param folder in the node home
     /// @param bytes that a new volume takes at most
     public VolumeStore(Path folder, long bytes) {
@@ -61,6 +70,10 @@ public final class VolumeStore {
     /// @param most bytes that a new volume takes at most
     public final synchronized void limit(long most) {
         bytes = Math.max(most, LEAST_BYTES);
+    }
+
+    public void sizes(Sizes policy) {
+        sizes = policy;
     }
 
     /// Mounts a volume, which is made if there is none. One that a process left mounted is taken over.
@@ -75,7 +88,7 @@ public final class VolumeStore {
             Path image = volume.resolve(IMAGE);
             boolean isNew = !Files.exists(image);
             if (isNew) {
-                make(image, key.isPresent());
+                make(image, key.isPresent(), Math.max(LEAST_BYTES, sizes.of(name, bytes)));
             } else if (key.isPresent() != Files.exists(volume.resolve(KEY))) {
                 throw new IOException("The volume %s is %sencrypted, and this cannot be changed: use another name"
                         .formatted(name, key.isPresent() ? "not " : ""));
@@ -106,7 +119,7 @@ public final class VolumeStore {
     }
 
     /// Whole or not at all: a file that was not finished has another name.
-    private void make(Path image, boolean encrypted) throws IOException {
+    private void make(Path image, boolean encrypted, long size) throws IOException {
         Files.createDirectories(image.getParent());
         Path next = image.resolveSibling(NEXT);
         Files.deleteIfExists(next);
@@ -115,7 +128,7 @@ public final class VolumeStore {
             Files.createFile(image.resolveSibling(KEY));
         }
         try (var file = new RandomAccessFile(next.toFile(), "rw")) {
-            file.setLength(bytes);
+            file.setLength(size);
         }
         String features = encrypted ? "encrypt" : "^encrypt";
         Tool.run(List.of("mkfs.ext4", "-q", "-F", "-m", "0", "-O", features, next.toString()));

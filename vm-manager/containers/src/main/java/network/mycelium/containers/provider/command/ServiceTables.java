@@ -28,6 +28,9 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
         Table table = Table.of("service", "address", "ports", "replicas", "image", "revision", "nodes", "problem");
         for (Directive directive : directing.all().values()) {
             Deployment deployment = DeploymentDirectives.document(directive).deployment();
+            if (deployment.job().isPresent()) {
+                continue;
+            }
             List<Replica> serving = views.containsKey(deployment.key())
                     ? views.get(deployment.key()).replicas().stream()
                             .filter(Replica::serving)

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.deploy;
 
+import network.mycelium.containers.core.Requests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -208,6 +209,8 @@ public final class DeploymentDirectives {
         int gpus = (int) deployment.resources().devices().stream()
                 .filter(device -> device.startsWith(DEVICE))
                 .count();
+        // A job reserves capacity only while it runs, on the node that runs it.
+        Requests reserved = deployment.job().isPresent() ? new Requests(0, 0) : deployment.requests();
         return new Directive(
                         Directed.COMPONENT,
                         "",
@@ -225,8 +228,8 @@ public final class DeploymentDirectives {
                 .of(
                         deployment.instance(),
                         new Needs(
-                                deployment.requests().memoryMiB(),
-                                deployment.requests().processors(),
+                                reserved.memoryMiB(),
+                                reserved.processors(),
                                 gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
                         new Spread(placement.spread(), placement.most()),
                         preferences(deployment))
@@ -252,7 +255,8 @@ public final class DeploymentDirectives {
     }
 
     private static int places(Deployment deployment) {
-        if (deployment.replicas() == Deployment.EVERYWHERE) {
+        // All selected nodes take their share of a parallel job.
+        if (deployment.replicas() == Deployment.EVERYWHERE || (deployment.job().isPresent() && deployment.replicas() > 1)) {
             return Directive.ALL;
         }
         return deployment.hasCopy() ? PAIR * deployment.replicas() : deployment.replicas();
@@ -260,7 +264,7 @@ public final class DeploymentDirectives {
 
     private Optional<Rollout> rollout(Deployment deployment, Directive before) {
         boolean same = standing(before).deployment().container().equals(deployment.container());
-        if (same || before.count() == 0 || deployment.replicas() == 0 || deployment.singleton()) {
+        if (same || deployment.job().isPresent() || before.count() == 0 || deployment.replicas() == 0 || deployment.singleton()) {
             return Optional.empty();
         }
         Update update = deployment.update();

@@ -54,6 +54,7 @@ public final class DeploymentParts implements DesiredKind {
             @Reference Director director,
             @Reference InstanceStates states,
             @Reference SealedStatements sealed,
+            @Reference DocumentAdmission admission,
             @Reference Volumes volumes) {
         this(
                 new MachineChanges(
@@ -63,8 +64,14 @@ public final class DeploymentParts implements DesiredKind {
                         sealed),
                 new Preparation() {
                     @Override
+                    public Map<String, Object> withDefaults(Map<String, Object> fields) {
+                        return admission.withDefaults(fields);
+                    }
+
+                    @Override
                     public Document prepare(Document document, DeploymentDirectives directing) throws Exception {
                         Document pinned = new ImagePinning(engine, directing).pinned(document, false);
+                        admission.check(pinned.deployment());
                         VolumeKeys.prepare(pinned.deployment(), sealed);
                         return pinned;
                     }
@@ -85,6 +92,11 @@ public final class DeploymentParts implements DesiredKind {
 
     /// What has to be there before a document is signed.
     interface Preparation {
+        /// See [DocumentAdmission#withDefaults].
+        default Map<String, Object> withDefaults(Map<String, Object> fields) {
+            return fields;
+        }
+
         /// @return the document with what its image says
         Document prepare(Document document, DeploymentDirectives directing) throws Exception;
 
@@ -124,7 +136,7 @@ public final class DeploymentParts implements DesiredKind {
     public Change change(String part, Map<String, Object> fields) {
         Optional<Directive> read = Optional.ofNullable(directing.all().get(part));
         Optional<Map<String, Object>> before = read.map(directive -> fields(directing.standing(directive)));
-        Map<String, Object> said = said(part, fields);
+        Map<String, Object> said = preparation.withDefaults(said(part, fields));
         before.ifPresent(old -> keepImage(said, old));
         before.ifPresent(old -> CompanionImages.keep(said, old));
         for (String field : List.of(Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH, Document.IMAGE_PORTS)) {

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.deploy;
 
+import java.util.List;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -97,6 +98,11 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         Image image = resolve(reference);
         Map<String, Object> fields = new LinkedHashMap<>(document.fields());
         fields.put("image", image.reference().familiar());
+        if (document.deployment().job().isPresent()) {
+            // A job serves nothing, and an image's volume would only pin it to one node.
+            fields.keySet().removeAll(List.of(Document.IMAGE_PORTS, Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH));
+            return directing.changed(fields, true);
+        }
         ExposedPorts.apply(fields, image.config().ports());
         fields.remove(Document.IMAGE_VOLUMES);
         if (!image.config().volumes().isEmpty()

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.driver;
 
+import network.mycelium.component.InstanceHealth;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,6 +33,7 @@ public final class TaskDrivers implements TaskLauncher {
     private final GivenValues values;
     private final Map<String, RuntimeDriver> builtIn;
     private final ExternalDrivers external;
+    private final StartGuard guard;
     /// Guarded by this.
     private boolean forgot;
 
@@ -41,10 +43,12 @@ public final class TaskDrivers implements TaskLauncher {
             @Reference GivenValues values,
             @Reference Resources resources,
             @Reference Fencing fencing,
+            @Reference StartGuard guard,
             @Reference ContainerDriver containers,
             @Reference VmDriver vms) {
         this.engine = engine;
         this.values = values;
+        this.guard = guard;
         this.builtIn = Map.of(containers.name(), containers, vms.name(), vms);
         this.external = new ExternalDrivers(resources, fencing);
     }
@@ -62,8 +66,14 @@ public final class TaskDrivers implements TaskLauncher {
 
     @Override
     public RuntimeTask start(Deployment deployment, TaskContext context) throws Exception {
+        StartGuard.Permit permit = guard.permit(deployment);
+        if (context.replica() > permit.replicas()) {
+            throw new WaitingException(InstanceHealth.State.STARTING, permit.reason());
+        }
         RuntimeDriver driver = builtIn.get(deployment.driver().name());
-        return driver == null ? external.start(deployment, context) : driver.start(context);
+        RuntimeTask task = driver == null ? external.start(deployment, context) : driver.start(context);
+        guard.watch(task, context::restart);
+        return task;
     }
 
     @Override
@@ -108,7 +118,9 @@ public final class TaskDrivers implements TaskLauncher {
             throw new IOException(
                     "it requires the task driver " + deployment.driver().name());
         }
-        return driver.adopt(container, deployment, restart);
+        RuntimeTask task = driver.adopt(container, deployment, restart);
+        guard.watch(task, restart);
+        return task;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.namespace;
 
+import network.mycelium.node.command.Sizes;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -16,9 +17,9 @@ import network.mycelium.support.json.Fields;
 /// @param volumeSize the size of each new volume, in bytes
 /// @param allowed the other namespaces that may connect to its services
 public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> allowed) {
-    static final long DEFAULT_VOLUME_SIZE = 1L << 30;
-    static final int MOST_ALLOWED = 64;
-    static final Quota UNLIMITED = new Quota(Map.of(), DEFAULT_VOLUME_SIZE, List.of());
+    public static final long DEFAULT_VOLUME_SIZE = 1L << 30;
+    public static final int MOST_ALLOWED = 64;
+    public static final Quota UNLIMITED = new Quota(Map.of(), DEFAULT_VOLUME_SIZE, List.of());
 
     private static final String VOLUME_SIZE = "volumeSizeBytes";
 
@@ -26,9 +27,9 @@ public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> al
     public enum Resource {
         MEMORY("memoryBytes", "memory"),
         /// In thousandths.
-        CPUS("milliCpus", "CPUs"),
-        REPLICAS("replicas", "replicas"),
-        VOLUMES("volumeBytes", "volumes");
+        CPUS("milliCpus", "CPU"),
+        REPLICAS("replicas", "replica"),
+        VOLUMES("volumeBytes", "volume");
 
         private final String field;
         private final String label;
@@ -38,13 +39,13 @@ public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> al
             this.label = label;
         }
 
-        String label() {
+        public String label() {
             return label;
         }
 
-        String show(long amount) {
+        public String show(long amount) {
             return switch (this) {
-                case MEMORY, VOLUMES -> Math.ceilDiv(amount, 1 << 20) + " MiB";
+                case MEMORY, VOLUMES -> Sizes.text(amount);
                 case CPUS -> BigDecimal.valueOf(amount, 3).stripTrailingZeros().toPlainString();
                 case REPLICAS -> Long.toString(amount);
             };
@@ -59,7 +60,7 @@ public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> al
     /// Ignores fields of later versions.
     ///
     /// @throws IllegalArgumentException if the body is malformed
-    static Quota parse(byte[] body) {
+    public static Quota parse(byte[] body) {
         if (!(JsonText.parse(new String(body, StandardCharsets.UTF_8)) instanceof Map<?, ?> object)) {
             throw new IllegalArgumentException("expected a JSON object");
         }
@@ -76,7 +77,7 @@ public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> al
                 fields.texts("allowed", MOST_ALLOWED));
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         Map<String, Object> fields = new TreeMap<>(Map.of(VOLUME_SIZE, volumeSize, "allowed", allowed));
         limits.forEach((resource, limit) -> fields.put(resource.field, limit));
         return Json.write(fields).getBytes(StandardCharsets.UTF_8);

@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Reference;
 /// The namespaces that have a `namespace` statement. All other namespaces have no quota and no isolation. Thread-safe.
 @Component(service = Tenants.class)
 public final class Tenants {
-    static final String KIND = "namespace";
+    public static final String KIND = "namespace";
 
     private static final Logger LOG = System.getLogger(Tenants.class.getName());
 

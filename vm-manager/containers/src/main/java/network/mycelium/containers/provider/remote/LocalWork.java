@@ -45,6 +45,14 @@ final class LocalWork {
             throw new RuntimeFault("%s is neither an init container nor a sidecar. See `container list`"
                     .formatted(request.container()));
         }
+        if (!request.changes() && !request.status() && containers.find(request.container()).isEmpty()) {
+            Optional<byte[]> saved =
+                    replicas.savedLog(request.container(), new LogQuery(request.since(), request.tail(), false));
+            if (saved.isPresent()) {
+                caller.out().write(saved.get());
+                return 0;
+            }
+        }
         if (request.follow() && !request.attach()) {
             return follow(containers, request, caller.out());
         }

@@ -18,24 +18,31 @@ import org.osgi.service.metatype.annotations.Designate;
 @Designate(ocd = DeploymentConfig.class, factory = true)
 public final class DeployedContainer {
     private final LocalDeployments deployments;
+    private final JobHost jobs;
     private final String instance;
 
     @Activate
     public DeployedContainer(
-            DeploymentConfig config, Map<String, Object> properties, @Reference LocalDeployments deployments) {
+            DeploymentConfig config, Map<String, Object> properties, @Reference LocalDeployments deployments, @Reference JobHost jobs) {
         String pid = String.valueOf(properties.get(Constants.SERVICE_PID));
         this.deployments = deployments;
         this.instance = pid.substring(pid.indexOf('~') + 1);
-        deployments.want(instance, config.document());
+        this.jobs = jobs;
+        modified(config);
     }
 
     @Modified
     public void modified(DeploymentConfig config) {
-        deployments.want(instance, config.document());
+        if (jobs.want(instance, config.document())) {
+            deployments.drop(instance);
+        } else {
+            deployments.want(instance, config.document());
+        }
     }
 
     @Deactivate
     public void deactivate() {
+        jobs.drop(instance);
         deployments.drop(instance);
     }
 }

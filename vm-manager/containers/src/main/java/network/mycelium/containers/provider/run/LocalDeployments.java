@@ -1,5 +1,7 @@
 package network.mycelium.containers.provider.run;
 
+import network.mycelium.containers.runtime.log.LogQuery;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -59,6 +61,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     private final BundleContext context;
     private final SynchronousBundleListener stopListener = this::bundleChanged;
     private final Engine engine;
+    private final JobHost jobs;
     private final Endophytes endophytes;
     private final Volumes volumes;
     private final TaskLauncher launcher;
@@ -75,6 +78,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     public LocalDeployments(
             BundleContext context,
             @Reference Engine engine,
+            @Reference JobHost jobs,
             @Reference TaskLauncher launcher,
             @Reference Volumes volumes,
             @Reference InstanceStates states,
@@ -83,6 +87,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
             @Reference Director director) {
         this.context = context;
         this.engine = engine;
+        this.jobs = jobs;
         this.endophytes = endophytes;
         this.volumes = volumes;
         this.launcher = launcher;
@@ -230,7 +235,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
 
     @Override
     public Map<String, Health> instances() {
-        Map<String, Health> health = new TreeMap<>();
+        Map<String, Health> health = new TreeMap<>(jobs.instances());
         all.forEach((instance, here) -> health.put(instance, here.health()));
         return health;
     }
@@ -251,7 +256,12 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
                     found.put(running.container().id(), running.container());
                     found.put(instance, running.container());
                 }));
-        return Optional.ofNullable(found.get(name));
+        return Optional.ofNullable(found.get(name)).or(() -> jobs.find(name));
+    }
+
+    @Override
+    public Optional<byte[]> savedLog(String name, LogQuery query) throws IOException {
+        return jobs.savedLog(name, query);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.service;
 
+import network.mycelium.containers.provider.job.JobRuns;
+import network.mycelium.containers.provider.deploy.DocumentAdmission;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +55,8 @@ public final class DeploymentService implements Deployments {
     private final DeploymentDirectives directives;
     private final MachineChanges machines;
     private final Services services;
+    private final DocumentAdmission admission;
+    private final JobRuns jobs;
     private final Statements statements;
     private final SealedStatements sealed;
     private final Set<ControlLoop> watches = ConcurrentHashMap.newKeySet();
@@ -65,6 +70,8 @@ public final class DeploymentService implements Deployments {
             @Reference InstanceStates states,
             @Reference Services services,
             @Reference Volumes volumes,
+            @Reference DocumentAdmission admission,
+            @Reference JobRuns jobs,
             @Reference Statements statements,
             @Reference SealedStatements sealed) {
         this.engine = engine;
@@ -72,6 +79,8 @@ public final class DeploymentService implements Deployments {
         this.directives = new DeploymentDirectives(engine.addresses(), director, volumes::near);
         this.machines = new MachineChanges(director, directives, states, sealed);
         this.services = services;
+        this.admission = admission;
+        this.jobs = jobs;
         this.statements = statements;
         this.sealed = sealed;
     }
@@ -96,7 +105,9 @@ public final class DeploymentService implements Deployments {
             if (pending.isEmpty()) {
                 machines.signed(change.get());
             }
-            return change(signed, pending, change.get().notes());
+            List<String> notes = new ArrayList<>(change.get().notes());
+            jobs.provideStore(change.get().document().deployment()).ifPresent(notes::add);
+            return change(signed, pending, notes);
         } catch (IOException | RefusedException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -130,17 +141,24 @@ public final class DeploymentService implements Deployments {
     private Document wanted(Map<String, Object> fields, DeploymentRequest request, ImagePinning pinning)
             throws IOException {
         Document document = directives.changed(fields, !request.isPatch());
+        document = directives.changed(admission.withDefaults(document.fields()), true);
         if (!document.unknown().isEmpty()) {
             throw new IllegalArgumentException("Unknown deployment fields: %s. See docs/containers.md."
                     .formatted(String.join(", ", document.unknown())));
         }
-        return pinning.pinned(document, fields.containsKey("image"));
+        Document pinned = pinning.pinned(document, fields.containsKey("image"));
+        admission.check(pinned.deployment());
+        return pinned;
     }
 
     @Override
     public DeploymentChange scale(String name, int replicas, boolean force) throws RefusedException {
         Object count = replicas == ALL_NODES ? "all" : replicas;
-        Directive signed = director.change(DeploymentDirectives.key(name), _ -> directives.scaled(name, count), force);
+        Directive signed = director.change(DeploymentDirectives.key(name), _ -> {
+                    Directive scaled = directives.scaled(name, count);
+                    admission.check(DeploymentDirectives.document(scaled).deployment());
+                    return scaled;
+                }, force);
         return change(signed, pending(signed), List.of());
     }
 
@@ -164,7 +182,7 @@ public final class DeploymentService implements Deployments {
     }
 
     private DeploymentChange change(Directive signed, Optional<String> pending, List<String> notes) {
-        return new SignedChange(signed, pending, List.copyOf(notes), services, new ImageHolders(engine, director));
+        return new SignedChange(signed, pending, List.copyOf(notes), services, new ImageHolders(engine, director), jobs);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.service;
 
+import network.mycelium.containers.provider.job.JobRuns;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,7 @@ import network.mycelium.containers.provider.serve.Services;
 
 /// A signed directive of a deployment, and the waits for its effects.
 record SignedChange(
-        Directive directive, Optional<String> pending, List<String> notes, Services services, ImageHolders holders)
+        Directive directive, Optional<String> pending, List<String> notes, Services services, ImageHolders holders, JobRuns jobs)
         implements DeploymentChange {
     @Override
     public String name() {
@@ -39,7 +40,9 @@ record SignedChange(
             throw new IllegalStateException(pending.get());
         }
         Deployment deployment = deployment();
-        if (deployment.replicas() != 0) {
+        if (deployment.replicas() != 0 && deployment.job().isPresent()) {
+            jobs.awaitDeployed(deployment, timeout, progress);
+        } else if (deployment.replicas() != 0) {
             int seconds = Math.clamp(Math.ceilDiv(TimeUnit.MILLISECONDS.convert(timeout), 1000), 0, Integer.MAX_VALUE);
             new RolloutWait(holders.director(), services::of, progress, System::nanoTime)
                     .until(deployment, directive, seconds);

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.volume;
 
+import network.mycelium.containers.provider.namespace.Tenants;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -89,6 +90,7 @@ public final class Volumes {
             Config config,
             @Reference SealedStatements sealed,
             @Reference Host host,
+            @Reference Tenants tenants,
             @Reference NetworkIdentity identity) {
         this(
                 Path.of(context.getProperty("mycelium.home")),
@@ -99,6 +101,7 @@ public final class Volumes {
                         .formatted(
                                 host.id(),
                                 identity.member(host.id()).map(Member::name).orElse("")));
+        store.sizes(new TenantVolumes(store, tenants::quota));
     }
 
     /// @param node gives its peer id, and its name after a space

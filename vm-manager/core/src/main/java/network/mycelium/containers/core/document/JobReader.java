@@ -1,5 +1,6 @@
 package network.mycelium.containers.core.document;
 
+import network.mycelium.containers.core.Volume;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class JobReader {
             throw fields.fault("timeZone", "this requires a schedule");
         }
         fields.done();
-        refuseOthers(document);
+        refuseOthers(document, job);
         return Optional.of(job);
     }
 
@@ -53,7 +54,13 @@ final class JobReader {
         }
     }
 
-    private static void refuseOthers(Fields document) {
+    private static void refuseOthers(Fields document, Job job) {
+        if (!PortReader.all(document).isEmpty()) {
+            throw document.fault("ports", "a job has no service, so it cannot have ports");
+        }
+        if (job.width() > 1 && FileReader.volumes(document).stream().anyMatch(each -> each.kind() == Volume.Kind.LOCAL)) {
+            throw document.fault("volumes", "a job with a local volume requires a parallelism of 1");
+        }
         if (document.has("restart") && !document.isText("restart", "never")) {
             throw document.fault("restart", "a job does not restart: set job.retries instead");
         }

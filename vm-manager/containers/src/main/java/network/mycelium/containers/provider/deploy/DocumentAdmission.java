@@ -1,0 +1,14 @@
+package network.mycelium.containers.provider.deploy;
+
+import java.util.Map;
+import network.mycelium.containers.core.Deployment;
+
+/// What a document must pass before it is signed.
+public interface DocumentAdmission {
+    /// Adds what the document's namespace requires.
+    Map<String, Object> withDefaults(Map<String, Object> fields);
+
+    /// @throws IllegalArgumentException if it has an invalid schedule, closes a cycle of dependencies, or exceeds what
+    ///     its namespace permits
+    void check(Deployment deployment);
+}

@@ -1,0 +1,55 @@
+package network.mycelium.containers.provider.namespace;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.ServiceClass;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.core.Resources;
+import network.mycelium.containers.provider.namespace.Quota.Resource;
+
+/// What a tenant may not deploy.
+public final class TenantRules {
+    private TenantRules() {}
+
+    /// Each begins with the field to change.
+    public static List<String> violations(Deployment deployment, Quota quota) {
+        List<Resources> containers = QuotaLedger.containers(deployment).toList();
+        boolean isVm = deployment.machine().isPresent();
+        List<String> found = new ArrayList<>();
+        if (deployment.volumes().stream().anyMatch(volume -> volume.kind() == Volume.Kind.HOST)) {
+            found.add("volumes: a tenant cannot mount host paths");
+        }
+        if (containers.stream().anyMatch(each -> !each.devices().isEmpty())) {
+            found.add("resources.devices: a tenant cannot use devices");
+        }
+        if (!deployment.security().capabilities().isEmpty()) {
+            found.add("security.capabilities: a tenant cannot add capabilities");
+        }
+        if (!deployment.security().seccomp()) {
+            found.add("security.seccomp: a tenant cannot disable seccomp");
+        }
+        if (!isVm && !deployment.security().userNamespace()) {
+            found.add("security.userNamespace: a tenant requires a user namespace");
+        }
+        if (deployment.serviceClass() == ServiceClass.CRITICAL_INFRASTRUCTURE) {
+            found.add("class: a tenant cannot use critical-infrastructure");
+        }
+        if (!deployment.driver().isBuiltIn()) {
+            found.add("driver: a tenant cannot use the task driver of another bundle");
+        }
+        if (deployment.replicas() == Deployment.EVERYWHERE && !quota.limits().isEmpty()) {
+            found.add("replicas: a quota requires a number");
+        }
+        if (quota.limits().containsKey(Resource.MEMORY) && containers.stream().anyMatch(each -> each.memoryMiB() == 0)) {
+            found.add("resources.memoryMiB: a memory quota requires a limit for each container");
+        }
+        if (quota.limits().containsKey(Resource.CPUS) && !isVm && containers.stream().anyMatch(each -> each.processors() == 0)) {
+            found.add("resources.processors: a CPU quota requires a limit for each container, such as --cpus 0.5");
+        }
+        if (quota.limits().containsKey(Resource.VOLUMES) && isVm && deployment.machine().get().diskGiB() == 0) {
+            found.add("machine.diskGiB: a volume quota requires a disk size");
+        }
+        return found;
+    }
+}

@@ -1,0 +1,48 @@
+package network.mycelium.containers.provider.volume;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.provider.namespace.Quota;
+import network.mycelium.containers.provider.namespace.Quota.Resource;
+import network.mycelium.containers.volumes.VolumeInfo;
+import network.mycelium.containers.volumes.VolumeStore;
+
+/// Gives the volumes of a tenant the size that its quota counts. Volumes outlive their deployments, so it also limits
+/// the sum of a tenant's volumes on this node.
+record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas) implements VolumeStore.Sizes {
+    @Override
+    public long of(String name, long usual) throws IOException {
+        String namespace = namespace(name);
+        Optional<Quota> quota = quotas.apply(namespace);
+        if (quota.isEmpty()) {
+            return usual;
+        }
+        long size = quota.get().volumeSize();
+        Long limit = quota.get().limits().get(Resource.VOLUMES);
+        // A volume that is being restored replaces one that is already counted.
+        if (limit != null && VolumeName.parse(name).isPresent()) {
+            long present = store.describe().stream()
+                    .filter(volume -> namespace(volume.name()).equals(namespace))
+                    .mapToLong(VolumeInfo::capacity)
+                    .sum();
+            if (present + size > limit) {
+                throw new IOException(
+                        "the volume quota of the namespace %s is %s, and its volumes on this node have %s: see `volume list` for retained ones"
+                                .formatted(namespace, Resource.VOLUMES.show(limit), Resource.VOLUMES.show(present)));
+            }
+        }
+        return size;
+    }
+
+    /// The owner of a volume is `NAME[.NAMESPACE][.ORDINAL]`, or `NAMESPACE.shared.volumes`.
+    private static String namespace(String volume) {
+        String owner = volume.split("_", 2)[0];
+        String[] parts = owner.split("\\.", -1);
+        if (owner.endsWith(".shared.volumes")) {
+            return parts[0];
+        }
+        return parts.length == 1 ? Deployment.DEFAULT_NAMESPACE : parts[1];
+    }
+}
