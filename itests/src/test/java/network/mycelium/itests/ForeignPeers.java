@@ -128,14 +128,28 @@ final class ForeignPeers {
     }
 
     /// A folder in which Python finds schemathesis.
-    static synchronized Path schemathesis() throws IOException, InterruptedException {
-        Assumptions.assumeTrue(Boolean.getBoolean("peers"), "schemathesis runs with -Ppeers alone");
-        Path folder = checkout().resolve("itests/target/peers/schemathesis");
+    static Path schemathesis() throws IOException, InterruptedException {
+        return python("schemathesis", "schemathesis");
+    }
+
+    /// A folder in which Python finds ipfshttpclient.
+    static Path ipfshttpclient() throws IOException, InterruptedException {
+        return python("ipfshttpclient", "rpc-clients");
+    }
+
+    /// Installs kubo-rpc-client in `itests/peers/rpc-clients`.
+    static void kuboRpcClient() throws IOException, InterruptedException {
+        install("rpc-clients");
+    }
+
+    private static synchronized Path python(String name, String peer) throws IOException, InterruptedException {
+        Assumptions.assumeTrue(Boolean.getBoolean("peers"), name + " runs with -Ppeers alone");
+        Path folder = checkout().resolve("itests/target/peers").resolve(name);
         if (!Files.exists(folder)) {
             Assumptions.assumeTrue(
                     runs(log("pip"), Path.of("."), "python3", "-m", "pip", "--version"), "pip is not installed");
             build(
-                    checkout().resolve("itests/peers/schemathesis"),
+                    checkout().resolve("itests/peers").resolve(peer),
                     "python3",
                     "-m",
                     "pip",

@@ -79,7 +79,7 @@ public final class Adding implements AutoCloseable {
         BasicFileAttributes facts = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         Entry made;
         if (facts.isSymbolicLink()) {
-            made = symlink(Files.readSymbolicLink(path).toString(), metadata(path, facts));
+            made = symlink(HostPaths.text(Files.readSymbolicLink(path)), metadata(path, facts));
         } else if (facts.isRegularFile()) {
             try (InputStream content = Files.newInputStream(path)) {
                 made = file(content, metadata(path, facts));
@@ -98,7 +98,7 @@ public final class Adding implements AutoCloseable {
         DirectoryBuilder directory = directory(metadata);
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
-                String file = entry.getFileName().toString();
+                String file = HostPaths.text(entry.getFileName());
                 if (options.hidden() || !file.startsWith(".")) {
                     directory.add(file, path(entry, name + "/" + file));
                 }

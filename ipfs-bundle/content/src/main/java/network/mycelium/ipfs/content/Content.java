@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.BlockSink;
+import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.core.ipld.DagCbor;
 import network.mycelium.ipfs.core.ipld.DagJson;
 import network.mycelium.ipfs.core.ipld.Ipld;
@@ -96,8 +99,27 @@ public final class Content {
     /// @param name for people; may be empty
     /// @param recursive whether what is below it is kept too
     public void pin(Cid root, String name, boolean recursive, Duration patience) throws IOException {
+        pin(root, name, recursive, patience, block -> {});
+    }
+
+    /// The same with progress.
+    ///
+    /// @param fetched told of each block that was missing, on the calling thread
+    public void pin(Cid root, String name, boolean recursive, Duration patience, BlockSink fetched) throws IOException {
         try (Session session = exchange.open(patience)) {
-            pins.add(root, name, recursive, session);
+            pins.add(root, name, recursive, new BlockSource() {
+                @Override
+                public Block get(Cid cid) throws IOException {
+                    Block block = session.get(cid);
+                    fetched.put(block);
+                    return block;
+                }
+
+                @Override
+                public void expect(Collection<Cid> next) {
+                    session.expect(next);
+                }
+            });
             pinned.accept(root);
         }
     }

@@ -1,17 +1,29 @@
 package network.mycelium.ipfs.content;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// Where something is: a CID, and the names that lead on from there.
 ///
-/// @param names none of them empty or `.`
+/// @param names none of them is empty, `.` or `..`: the constructor resolves those, and refuses to go above the root
 public record ContentPath(Cid root, List<String> names) {
     private static final List<String> BEFORE = List.of("/ipfs/", "ipfs://", "/ipld/");
 
     public ContentPath {
-        names = List.copyOf(names);
+        List<String> resolved = new ArrayList<>();
+        for (String name : names) {
+            if (name.equals("..")) {
+                if (resolved.isEmpty()) {
+                    throw new IllegalArgumentException("The path leads out of %s.".formatted(root));
+                }
+                resolved.removeLast();
+            } else if (!name.isEmpty() && !name.equals(".")) {
+                resolved.add(name);
+            }
+        }
+        names = List.copyOf(resolved);
     }
 
     /// Reads `/ipfs/CID/a/b`, `ipfs://CID/a/b` and `CID/a/b`. Names are taken as they stand: nothing in them is
@@ -35,10 +47,14 @@ public record ContentPath(Cid root, List<String> names) {
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("The path '%s' has no CID.".formatted(text));
         }
+        return new ContentPath(root(parts.getFirst()), parts.subList(1, parts.size()));
+    }
+
+    private static Cid root(String text) {
         try {
-            return new ContentPath(Cid.parse(parts.getFirst()), parts.subList(1, parts.size()));
+            return Cid.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Invalid CID %s: %s".formatted(parts.getFirst(), e.getMessage()), e);
+            throw new IllegalArgumentException("Invalid CID %s: %s".formatted(text, e.getMessage()), e);
         }
     }
 

@@ -98,7 +98,7 @@ final class FileTarget implements TreeTarget {
     private Path at(String path) throws IOException {
         int slash = path.indexOf('/');
         try {
-            return slash < 0 ? root : root.resolve(path.substring(slash + 1));
+            return slash < 0 ? root : root.resolve(HostPaths.path(root.getFileSystem(), path.substring(slash + 1)));
         } catch (InvalidPathException e) {
             throw new IOException("Invalid file name %s for this system: %s".formatted(path, e.getReason()), e);
         }
@@ -134,7 +134,7 @@ final class FileTarget implements TreeTarget {
     public void symlink(String path, Stat stat, String target) throws IOException {
         Path link = at(path);
         try {
-            Files.createSymbolicLink(link, link.getFileSystem().getPath(target));
+            Files.createSymbolicLink(link, HostPaths.path(link.getFileSystem(), target));
         } catch (InvalidPathException | UnsupportedOperationException e) {
             throw new IOException("%s cannot be a symlink to %s here: %s".formatted(path, target, e.getMessage()), e);
         }

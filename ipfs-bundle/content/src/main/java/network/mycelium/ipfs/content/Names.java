@@ -41,13 +41,13 @@ public record Names(NameResolver keys, NameResolver domains) {
 
     /// Follows names until the path begins with a CID. The TTL is the shortest on the way.
     ///
-    /// @throws NotThereException if a name has no record, or the chain is too long
+    /// @throws NotThereException if a name has no record
+    /// @throws NameLoopException if the chain is too long
     public Target resolve(String path, Duration timeout) throws IOException {
         Target at = step(path, timeout);
         for (int depth = 1; isNamed(at.path()); depth++) {
             if (depth == MAX_DEPTH) {
-                throw new NotThereException(
-                        "could not resolve name: %s leads through more than %d names".formatted(path, MAX_DEPTH));
+                throw new NameLoopException(path);
             }
             Target next = step(at.path(), timeout);
             at = new Target(next.path(), next.ttl().compareTo(at.ttl()) < 0 ? next.ttl() : at.ttl());

@@ -68,7 +68,12 @@ public final class Reading implements AutoCloseable {
     ///
     /// @param way told of the root, and of each block that a name leads to
     public ResolvedPath resolve(ContentPath path, Consumer<Cid> way) throws IOException {
-        return resolver.resolve(path, way);
+        return resolver.resolve(path, way, false);
+    }
+
+    /// The same for the `dag` commands, where a name may also be a field of a dag-pb node, such as `Links`.
+    public ResolvedPath resolveValue(ContentPath path) throws IOException {
+        return resolver.resolve(path, block -> {}, true);
     }
 
     /// The same for a path that leads to a whole block, as that of each file does.
@@ -93,6 +98,14 @@ public final class Reading implements AutoCloseable {
                 .mapToLong(link -> Math.max(0, link.size().orElse(0)))
                 .reduce(block.data().length, Reading::sum);
         return new Stat(cid, stat.type(), stat.size(), cumulative, node.links().size(), data.mode(), data.modified());
+    }
+
+    /// The same for an entry of a directory, which may link to any block.
+    ///
+    /// @return empty if the block is not UnixFS
+    public Optional<Stat> statEntry(Cid cid) throws IOException {
+        boolean isUnixFs = cid.codec() == Multicodec.RAW.code() || cid.codec() == Multicodec.DAG_PB.code();
+        return isUnixFs ? Optional.of(stat(cid)) : Optional.empty();
     }
 
     private static long sum(long one, long other) {
@@ -203,8 +216,11 @@ public final class Reading implements AutoCloseable {
     }
 
     /// The same with all symlinks, for a client that cannot be told of omissions and unpacks the archive itself.
+    /// Names such as `../file` are resolved if they stay inside the root, as the gateway specification requires.
     public void writeTar(Cid root, String name, OutputStream out) throws IOException {
-        writeTar(root, name, Symlinks.ALL, out);
+        var tar = new TarTarget(out);
+        TreeWalk.giveResolved(root, name, this, tar);
+        tar.finish();
     }
 
     @Override

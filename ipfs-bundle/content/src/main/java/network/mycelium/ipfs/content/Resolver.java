@@ -11,6 +11,7 @@ import network.mycelium.ipfs.core.ipld.DagJson;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.core.ipld.Ipld.Bytes;
+import network.mycelium.ipfs.core.ipld.Links;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
@@ -29,7 +30,8 @@ final class Resolver {
     }
 
     /// @param way told of the root, and of each block that a name leads to
-    ResolvedPath resolve(ContentPath path, Consumer<Cid> way) throws IOException {
+    /// @param fields whether a name may also be a field of a dag-pb node, such as `Links`
+    ResolvedPath resolve(ContentPath path, Consumer<Cid> way, boolean fields) throws IOException {
         Cid at = path.root();
         List<String> names = path.names();
         int links = 0;
@@ -41,6 +43,9 @@ final class Resolver {
                     at = entry.get();
                     names = names.subList(1, names.size());
                     continue;
+                }
+                if (!fields) {
+                    throw missing(at, names.getFirst());
                 }
             }
             Ipld value = value(source.get(at));
@@ -62,13 +67,27 @@ final class Resolver {
         return new ResolvedPath(at, names);
     }
 
-    /// @return nothing if it is no directory, or has no such entry
+    /// The entry of a directory, or the named link of any other dag-pb node.
     private Optional<Cid> entry(Cid node, String name) throws IOException {
-        return files.isDirectory(node) ? files.find(node, name).map(DagPb.Link::cid) : Optional.empty();
+        if (files.isDirectory(node)) {
+            return files.find(node, name).map(DagPb.Link::cid);
+        }
+        try {
+            return DagPb.decode(source.get(node).data()).links().stream()
+                    .filter(link -> link.name().orElse("").equals(name))
+                    .map(DagPb.Link::cid)
+                    .findFirst();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("%s is not valid dag-pb: %s".formatted(node, e.getMessage()), e);
+        }
     }
 
     private static Ipld step(Cid at, Ipld value, String name) throws NotThereException {
-        return value.at(name).orElseThrow(() -> new NotThereException("There is no '%s' in %s.".formatted(name, at)));
+        return value.at(name).orElseThrow(() -> missing(at, name));
+    }
+
+    private static NotThereException missing(Cid at, String name) {
+        return new NotThereException("There is no '%s' in %s.".formatted(name, at));
     }
 
     Ipld value(ResolvedPath place) throws IOException {
@@ -82,13 +101,14 @@ final class Resolver {
     /// What a block has, by the codec in its name.
     static Ipld value(Block block) throws IOException {
         Cid cid = block.cid();
-        Multicodec codec = Multicodec.of(cid.codec())
+        // Plain CBOR is read as far as it fits the data model.
+        Multicodec codec = Multicodec.of(cid.codec() == Links.CBOR ? Multicodec.DAG_CBOR.code() : cid.codec())
                 .orElseThrow(() -> new IOException("%s has the unknown codec %#x".formatted(cid, cid.codec())));
         try {
             return switch (codec) {
                 case RAW -> new Bytes(block.data());
                 case DAG_PB -> DagPb.decode(block.data()).value();
-                case DAG_CBOR -> DagCbor.decode(block.data());
+                case DAG_CBOR -> DagCbor.decodeLoose(block.data());
                 case DAG_JSON, JSON -> DagJson.decode(block.data());
                 default -> throw new IOException("The codec %s is not supported".formatted(codec.label()));
             };

@@ -1,13 +1,13 @@
 package network.mycelium.ipfs.content;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Time;
 
 /// Writes a tree as a tar archive (POSIX.1-2001, pax). What does not fit into the old fields stands in a header before
@@ -81,7 +81,7 @@ final class TarTarget implements TreeTarget {
     private static byte[] records(Map<String, String> values) {
         var all = new ByteArrayOutputStream();
         values.forEach((key, value) -> {
-            byte[] rest = " %s=%s\n".formatted(key, value).getBytes(UTF_8);
+            byte[] rest = NameBytes.encode(" %s=%s\n".formatted(key, value));
             int length = rest.length;
             while (rest.length + Integer.toString(length).length() != length) {
                 length = rest.length + Integer.toString(length).length();
@@ -113,7 +113,7 @@ final class TarTarget implements TreeTarget {
     }
 
     private static void put(byte[] header, int at, int size, String text) {
-        byte[] bytes = text.getBytes(UTF_8);
+        byte[] bytes = NameBytes.encode(text);
         System.arraycopy(bytes, 0, header, at, Math.min(size, bytes.length));
     }
 

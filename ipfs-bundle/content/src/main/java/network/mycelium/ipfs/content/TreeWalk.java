@@ -25,33 +25,60 @@ final class TreeWalk {
     private final Symlinks symlinks;
     private final Deque<Step> way = new ArrayDeque<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final boolean resolves;
     private long entries;
+    private boolean hasSymlink;
+    private boolean hasResolved;
 
-    private TreeWalk(Reading reading, TreeTarget target, Symlinks symlinks) {
+    private TreeWalk(Reading reading, TreeTarget target, Symlinks symlinks, boolean resolves) {
         this.symlinks = symlinks;
         this.reading = reading;
         this.target = target;
+        this.resolves = resolves;
     }
 
     /// @param name of the root
     /// @return the symlinks that were left out, with where they lead; the first thousand
     static List<String> give(Cid root, String name, Reading reading, TreeTarget target, Symlinks symlinks)
             throws IOException {
-        var walk = new TreeWalk(reading, target, symlinks);
-        walk.give(root, checked(name, root));
-        while (!walk.way.isEmpty()) {
-            Step step = walk.way.peek();
+        return new TreeWalk(reading, target, symlinks, false).run(root, name);
+    }
+
+    /// The same with all symlinks, and with entry names that are relative paths inside the root.
+    static void giveResolved(Cid root, String name, Reading reading, TreeTarget target) throws IOException {
+        new TreeWalk(reading, target, Symlinks.ALL, true).run(root, name);
+    }
+
+    private List<String> run(Cid root, String name) throws IOException {
+        give(root, checked(name, root));
+        while (!way.isEmpty()) {
+            Step step = way.peek();
             if (step.entries().hasNext()) {
                 Item item = step.entries().next();
-                walk.give(
-                        item.cid(),
-                        step.path() + "/" + checked(item.name(), step.stat().cid()));
+                give(item.cid(), path(step, item.name()));
             } else {
-                walk.way.pop();
+                way.pop();
                 target.finished(step.path(), step.stat());
             }
         }
-        return walk.leftOut;
+        return leftOut;
+    }
+
+    private String path(Step parent, String name) throws IOException {
+        Cid where = parent.stat().cid();
+        if (!resolves || name.startsWith("/") || !(name.contains("/") || name.equals(".."))) {
+            return parent.path() + "/" + checked(name, where);
+        }
+        hasResolved = true;
+        List<String> names = new ArrayList<>(List.of(parent.path().split("/")));
+        for (String part : name.split("/")) {
+            if (part.equals("..") && names.size() > 1) {
+                names.removeLast();
+            } else if (!part.equals(".")) {
+                names.add(checked(part, where));
+            }
+        }
+        return String.join("/", names);
     }
 
     private static String checked(String name, Cid where) throws IOException {
@@ -69,7 +96,7 @@ final class TreeWalk {
 
     private void give(Cid cid, String path) throws IOException {
         // This also ends trees that are small and have endless paths.
-        if (path.length() > target.longestPath()) {
+        if (path.length() > target.longestPath() || way.size() > target.longestPath()) {
             throw new IOException("A path in the tree exceeds the limit of %d characters: %s…"
                     .formatted(target.longestPath(), path.substring(0, Math.min(60, path.length()))));
         }
@@ -77,6 +104,11 @@ final class TreeWalk {
             throw new IOException("The tree has more than %d entries.".formatted(MAX_ENTRIES));
         }
         Stat stat = reading.stat(cid);
+        hasSymlink |= stat.type() == Type.SYMLINK;
+        if (hasSymlink && hasResolved) {
+            // Such a name could lead through the symlink when the archive is unpacked.
+            throw new IOException("The tree has both symlinks and an entry with an invalid file name, at " + path);
+        }
         if (stat.isDirectory()) {
             target.directory(path, stat);
             way.push(new Step(path, stat, reading.list(cid).iterator()));

@@ -132,7 +132,7 @@ class ContentTest {
         ResolvedPath place = reading.resolve(ContentPath.parse("/ipfs/%s/next/list/0".formatted(root)));
         assertThat(place).isEqualTo(new ResolvedPath(first, List.of("list", "0")));
         assertThat(reading.value(place)).isEqualTo(new Ipld.Int(7));
-        assertThat(reading.value(reading.resolve(ContentPath.parse(tree + "/Links/0/Name"))))
+        assertThat(reading.value(reading.resolveValue(ContentPath.parse(tree + "/Links/0/Name"))))
                 .isEqualTo(new Ipld.Text("a.txt"));
         for (String none : List.of(
                 "/next/list/2",

@@ -96,7 +96,7 @@ class HostileTreesTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(why);
         assertThat(files()).containsExactly("node");
-        assertThatThrownBy(() -> reading.writeTar(tree, "out", OutputStream.nullOutputStream()))
+        assertThatThrownBy(() -> reading.writeTar(tree, "out", Symlinks.ALL, OutputStream.nullOutputStream()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(why);
     }
@@ -106,6 +106,12 @@ class HostileTreesTest {
         Cid file = text("x");
         for (String name : List.of("..", ".", "", "/etc/x", "../x", "a/b", "a\0b")) {
             refused(directory(Link.of(file, "good", 1), Link.of(file, name, 1)), "an invalid file name");
+        }
+        // Archives served over HTTP resolve a relative name, as long as it stays inside.
+        for (String name : List.of("..", ".", "", "/etc/x", "../x", "a/../../x", "a//b", "a/\0")) {
+            Cid tree = directory(Link.of(file, name, 1));
+            assertThatThrownBy(() -> reading.writeTar(tree, "out", OutputStream.nullOutputStream()))
+                    .hasMessageContaining("an invalid file name");
         }
     }
 

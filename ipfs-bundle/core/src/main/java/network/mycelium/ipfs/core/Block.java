@@ -37,7 +37,12 @@ public final class Block {
     /// @param version of the CID
     /// @param length of the digest, which may be cut
     public static Block of(int version, long codec, Multicodec algorithm, int length, byte[] data) {
-        return new Block(new Cid(version, codec, Multihash.digest(algorithm, data, length)), data, true);
+        return of(version, codec, algorithm.code(), length, data);
+    }
+
+    /// The same for any function of [Hashes].
+    public static Block of(int version, long codec, long function, int length, byte[] data) {
+        return new Block(new Cid(version, codec, Hashes.digest(function, data, length)), data, true);
     }
 
     public Cid cid() {
@@ -60,9 +65,7 @@ public final class Block {
     public boolean isGenuine() {
         if (!hashed) {
             Multihash hash = cid.hash();
-            Multicodec algorithm = Multicodec.of(hash.code())
-                    .orElseThrow(() -> new IllegalArgumentException("Unknown hash code %#x".formatted(hash.code())));
-            hashed = Multihash.digest(algorithm, data, hash.digest().length).equals(hash);
+            hashed = Hashes.digest(hash.code(), data, hash.digest().length).equals(hash);
         }
         return hashed;
     }

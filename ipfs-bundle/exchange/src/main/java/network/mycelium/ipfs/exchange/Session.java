@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
+import network.mycelium.ipfs.core.Hashes;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.ipfs.store.Hold;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -58,6 +59,10 @@ public final class Session implements BlockSource, AutoCloseable {
             }
             return here.get();
         }
+        if (!Hashes.isKnown(cid.hash().code())) {
+            throw new IOException("%s cannot be fetched: this node does not support its hash function %#x"
+                    .formatted(cid, cid.hash().code()));
+        }
         if (patience.isZero()) {
             throw new IOException("%s is not on this node, and the request is offline".formatted(cid));
         }
@@ -77,6 +82,7 @@ public final class Session implements BlockSource, AutoCloseable {
         if (!patience.isZero() && downloads != null) {
             List<Cid> missing = next.stream()
                     .filter(cid -> cid.hash().code() != Multicodec.IDENTITY.code() && !store.has(cid))
+                    .filter(cid -> Hashes.isKnown(cid.hash().code()))
                     .toList();
             if (!missing.isEmpty()) {
                 expecting = true;

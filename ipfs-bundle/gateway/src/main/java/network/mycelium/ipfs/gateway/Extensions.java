@@ -3,15 +3,25 @@ package network.mycelium.ipfs.gateway;
 import java.util.List;
 import network.mycelium.ipfs.content.NameResolver;
 import network.mycelium.ipfs.gateway.rpc.Endpoint;
+import network.mycelium.ipfs.gateway.rpc.MfsTarget;
 
 /// What other parts of the component add to the gateway and the RPC API.
 ///
 /// @param keys resolves `/ipns/KEY`
 /// @param endpoints further RPC commands
-public record Extensions(NameResolver keys, List<Endpoint> endpoints) {
+/// @param files takes what `add --to-files` added
+public record Extensions(NameResolver keys, List<Endpoint> endpoints, MfsTarget files) {
     public static final Extensions NONE = new Extensions(NameResolver.NONE, List.of());
 
     public Extensions {
         endpoints = List.copyOf(endpoints);
+    }
+
+    public Extensions(NameResolver keys, List<Endpoint> endpoints) {
+        this(keys, endpoints, MfsTarget.NONE);
+    }
+
+    public Extensions withFiles(MfsTarget target) {
+        return new Extensions(keys, endpoints, target);
     }
 }

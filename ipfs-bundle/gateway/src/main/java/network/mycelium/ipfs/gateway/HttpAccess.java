@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import network.mycelium.ipfs.content.Content;
-import network.mycelium.ipfs.content.NameResolver;
 import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.exchange.Exchange;
+import network.mycelium.ipfs.gateway.dns.DnsLink;
 import network.mycelium.ipfs.gateway.rpc.Rpc;
 import network.mycelium.ipfs.gateway.rpc.RpcNode;
 import network.mycelium.ipfs.gateway.web.Gateway;
@@ -37,10 +37,12 @@ public final class HttpAccess implements AutoCloseable {
             Host host,
             Extensions extensions)
             throws IOException {
-        var names = new Names(extensions.keys(), NameResolver.NONE);
-        var web = new Gateway(store, exchange, settings.content());
+        var names = new Names(extensions.keys(), new DnsLink(settings.resolvers(), System::nanoTime));
+        var web = new Gateway(store, exchange, names, settings.content());
         var rpc = new Rpc(
                 new RpcNode(content, store, pins, host, names, settings.agent(), settings.patience()),
+                settings.access(),
+                extensions.files(),
                 extensions.endpoints());
         gateway = start("ipfs-gateway", settings.gateway(), settings, web);
         try {

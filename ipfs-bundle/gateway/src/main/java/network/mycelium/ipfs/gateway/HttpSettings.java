@@ -3,7 +3,9 @@ package network.mycelium.ipfs.gateway;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import network.mycelium.ipfs.gateway.rpc.RpcAccess;
 import network.mycelium.ipfs.gateway.web.GatewaySettings;
 import network.mycelium.support.http.HttpLimits;
 
@@ -14,19 +16,25 @@ import network.mycelium.support.http.HttpLimits;
 /// @param limits of each of the two
 /// @param content what the gateway gives
 /// @param agent what this node calls itself, such as `mycelium/1.0.0`
+/// @param access who may use the RPC API
+/// @param resolvers the DNS resolvers for DNSLink; empty for those of the host
 public record HttpSettings(
         Optional<InetSocketAddress> gateway,
         Optional<InetSocketAddress> api,
         HttpLimits limits,
         GatewaySettings content,
-        String agent) {
+        String agent,
+        RpcAccess access,
+        List<InetSocketAddress> resolvers) {
     /// Both on this machine alone, at the ports that Kubo has.
     public static final HttpSettings DEFAULT = new HttpSettings(
             Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080)),
             Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 5001)),
             HttpLimits.DEFAULT,
             GatewaySettings.DEFAULT,
-            "mycelium");
+            "mycelium",
+            RpcAccess.LOCAL,
+            List.of());
 
     /// Reads `off`, or a host and a port such as `127.0.0.1:8080`, `[::1]:8080` or `localhost:0` for any free port.
     ///
@@ -49,7 +57,7 @@ public record HttpSettings(
     }
 
     public HttpSettings at(Optional<InetSocketAddress> gatewayAddress, Optional<InetSocketAddress> apiAddress) {
-        return new HttpSettings(gatewayAddress, apiAddress, limits, content, agent);
+        return new HttpSettings(gatewayAddress, apiAddress, limits, content, agent, access, resolvers);
     }
 
     /// How long a block is waited for.

@@ -28,9 +28,30 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String gateway() default "off";
 
     @AttributeDefinition(
-            description = "Address of the Kubo RPC API, such as 127.0.0.1:5001, or off. Every client that reaches it"
-                    + " can add, read and unpin all content, so keep it on loopback (format: off | host:port)")
+            description = "Domains under which the gateway gives each site its own origin, such as localhost for"
+                    + " CID.ipfs.localhost")
+    String[] gateway_domains() default {};
+
+    @AttributeDefinition(
+            description = "Domains that the gateway resolves by DNSLink, in a path or as the host: example.org,"
+                    + " *.example.org, or * to let its clients cause any DNS lookup")
+    String[] gateway_dnslink() default {};
+
+    @AttributeDefinition(description = "DNS resolvers for DNSLink. Default: those of the host (format: host:port)")
+    String[] dnslink_resolvers() default {};
+
+    @AttributeDefinition(
+            description = "Address of the Kubo RPC API, such as 127.0.0.1:5001, or off. Its clients can add, read and"
+                    + " unpin all content, so keep it on loopback or set api.token.file (format: off | host:port)")
     String api() default "off";
+
+    @AttributeDefinition(description = "Absolute path of a file with the token that clients of the RPC API must send")
+    String api_token_file() default "";
+
+    @AttributeDefinition(
+            description = "Origins of the web pages that may call the RPC API, such as https://app.example.org;"
+                    + " * requires a token")
+    String[] api_origins() default {};
 
     @AttributeDefinition(
             description = "CIDs that the gateway refuses to serve, also as a part of other content (format: cid)")

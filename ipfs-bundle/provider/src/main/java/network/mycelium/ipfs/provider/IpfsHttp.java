@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
+import network.mycelium.ipfs.gateway.rpc.RpcAccess;
 import network.mycelium.ipfs.gateway.web.GatewaySettings;
+import network.mycelium.ipfs.gateway.web.SiteSettings;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.health.HealthCheck;
@@ -51,7 +55,7 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
         this.agent = agent;
     }
 
-    private HttpSettings settings() {
+    private HttpSettings settings() throws IOException {
         GatewaySettings usual = GatewaySettings.DEFAULT;
         return new HttpSettings(
                 HttpSettings.address(config.gateway()),
@@ -63,8 +67,24 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
                         usual.entries(),
                         Arrays.stream(config.refused())
                                 .map(text -> Cid.parse(text).hash())
-                                .collect(Collectors.toSet())),
-                agent);
+                                .collect(Collectors.toSet()),
+                        new SiteSettings(List.of(config.gateway_domains()), List.of(config.gateway_dnslink()))),
+                agent,
+                new RpcAccess(token(), List.of(config.api_origins())),
+                Arrays.stream(config.dnslink_resolvers())
+                        .flatMap(text -> HttpSettings.address(text).stream())
+                        .toList());
+    }
+
+    private Optional<String> token() throws IOException {
+        if (config.api_token_file().isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = Path.of(config.api_token_file());
+        if (!file.isAbsolute() || !Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new IOException("api.token.file must be the absolute path of a readable file, not " + file);
+        }
+        return Optional.of(Files.readString(file).strip());
     }
 
     @Activate
@@ -113,7 +133,15 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
     public synchronized Map<String, String> unusable() {
         Map<String, String> all = new HashMap<>();
         node.quotaProblem().ifPresent(why -> all.put(IpfsConfig.PID + "/quota", why));
-        problem.ifPresent(why -> List.of("gateway", "api", "refused")
+        problem.ifPresent(why -> List.of(
+                        "gateway",
+                        "gateway.domains",
+                        "gateway.dnslink",
+                        "dnslink.resolvers",
+                        "api",
+                        "api.token.file",
+                        "api.origins",
+                        "refused")
                 .forEach(key -> all.put(IpfsConfig.PID + "/" + key, "content is not served by HTTP: " + why)));
         return all;
     }

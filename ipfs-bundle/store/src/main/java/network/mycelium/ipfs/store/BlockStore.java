@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.StorageException;
@@ -132,7 +133,20 @@ public final class BlockStore {
 
     /// Removes the blocks that no pin and no running operation protects. Other operations continue meanwhile.
     public Collected collect() throws IOException {
-        return collector.collect();
+        return collect(hash -> {});
+    }
+
+    /// The same, and tells of each removed block on the calling thread.
+    public Collected collect(Consumer<Multihash> removed) throws IOException {
+        return collector.collect(removed);
+    }
+
+    /// Visits every stored block. Blocks that come or go meanwhile may be missed.
+    public void forEach(Consumer<Multihash> visitor) {
+        blocks.forEach(multihash -> {
+            visitor.accept(Multihash.parse(multihash));
+            return true;
+        });
     }
 
     /// Removes one block.

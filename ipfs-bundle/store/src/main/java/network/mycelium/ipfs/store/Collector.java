@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.StorageException;
 
@@ -33,7 +35,7 @@ final class Collector {
         return holds.has(multihash) || references.has(multihash) || blocks.pinned(multihash);
     }
 
-    Collected collect() throws IOException {
+    Collected collect(Consumer<Multihash> removed) throws IOException {
         lock.lock();
         try {
             pins.forgetFree();
@@ -46,12 +48,12 @@ final class Collector {
                     batch.add(multihash);
                 }
                 if (batch.size() == BATCH) {
-                    collected.all = remove(batch, collected.all);
+                    collected.all = remove(batch, collected.all, removed);
                     batch.clear();
                 }
                 return true;
             });
-            return remove(batch, collected.all);
+            return remove(batch, collected.all, removed);
         } catch (StorageException e) {
             throw new IOException("Garbage collection failed: " + e.getMessage(), e);
         } finally {
@@ -60,7 +62,7 @@ final class Collector {
     }
 
     /// @param before what was removed already
-    private Collected remove(List<byte[]> candidates, Collected before) {
+    private Collected remove(List<byte[]> candidates, Collected before, Consumer<Multihash> removed) {
         if (candidates.isEmpty()) {
             return before;
         }
@@ -68,15 +70,16 @@ final class Collector {
             long count = before.blocks();
             long bytes = before.bytes();
         };
+        List<byte[]> garbage = new ArrayList<>();
         holds.removing(candidates, () -> {
-            List<byte[]> garbage =
-                    candidates.stream().filter(multihash -> !isKept(multihash)).toList();
+            candidates.stream().filter(multihash -> !isKept(multihash)).forEach(garbage::add);
             long bytes = garbage.stream()
                     .mapToLong(multihash -> blocks.size(multihash).orElse(0))
                     .sum();
             sum.count += blocks.remove(garbage);
             sum.bytes += bytes;
         });
+        garbage.forEach(multihash -> removed.accept(Multihash.parse(multihash)));
         return new Collected(sum.count, sum.bytes);
     }
 
@@ -86,7 +89,7 @@ final class Collector {
     void makeRoom(long releases) throws IOException {
         lock.lock();
         try {
-            if (fruitless != releases && collect().blocks() == 0) {
+            if (fruitless != releases && collect(hash -> {}).blocks() == 0) {
                 fruitless = releases;
             }
         } finally {
@@ -98,7 +101,7 @@ final class Collector {
         byte[] multihash = cid.hash().bytes();
         lock.lock();
         try {
-            Collected removed = remove(List.of(multihash), new Collected(0, 0));
+            Collected removed = remove(List.of(multihash), new Collected(0, 0), hash -> {});
             if (removed.blocks() == 0 && blocks.has(multihash)) {
                 throw new IOException("%s is in use: %s. It was not removed."
                         .formatted(

@@ -46,12 +46,12 @@ public final class Pins {
     /// Keeps a root, and if wanted all that is below it. What is not here is taken from the source. All is on the disk
     /// when this returns.
     ///
-    /// The same root pinned again gets the new name. CIDs of version 0 and 1 are roots of their own.
+    /// The same root pinned again gets the new name, and a direct pin can become recursive.
+    /// CIDs of version 0 and 1 are roots of their own.
     ///
     /// @param name for people; may be empty; at most [#MAX_NAME] characters
-    /// @throws IOException if a block cannot be had, is malformed or has an unknown codec, if there
-    /// is no room, or if
-    ///     the root is pinned in the other way; nothing is pinned then
+    /// @throws IOException if a block cannot be had, is malformed or has an unknown codec, if there is no room,
+    ///     or if a direct pin would replace a recursive one; nothing changes then
     public void add(Cid root, String name, boolean recursive, BlockSource source) throws IOException {
         if (name.length() > MAX_NAME) {
             throw new IllegalArgumentException(
@@ -83,7 +83,7 @@ public final class Pins {
         return true;
     }
 
-    private static List<Cid> targets(Pin pin) throws IOException {
+    static List<Cid> targets(Pin pin) throws IOException {
         if (pin.recursive()) {
             return Nodes.at(pin.root());
         }
@@ -97,13 +97,12 @@ public final class Pins {
     /// @return whether it was pinned
     /// @throws StorageException if it cannot be written: it is pinned then
     public boolean remove(Cid root) {
-        Optional<Pin> pin = references.pin(root);
-        if (pin.isEmpty()) {
+        if (references.pin(root).isEmpty()) {
             return false;
         }
         Optional<List<Cid>> free;
         try {
-            free = references.unpin(pin.get(), targets(pin.get()));
+            free = references.unpin(root);
         } catch (IOException e) {
             throw new StorageException("%s was not unpinned: %s".formatted(root, e.getMessage()), e);
         }

@@ -155,28 +155,32 @@ final class References {
     }
 
     /// @return the pin of the same root that there is already
-    /// @throws IOException if that one is not recursive, and this one is, or the other way round
+    /// @throws IOException if that one is recursive, and this one is not
     Optional<Pin> checkSame(Pin pin) throws IOException {
         Optional<Pin> before = pin(pin.root());
-        if (before.isPresent() && before.get().recursive() != pin.recursive()) {
-            throw new IOException("%s is pinned already, %s what is below it. Remove that pin first."
-                    .formatted(pin.root(), pin.recursive() ? "without" : "with"));
+        if (before.isPresent() && before.get().recursive() && !pin.recursive()) {
+            throw new IOException("%s is already pinned recursively. Remove that pin first.".formatted(pin.root()));
         }
         return before;
     }
 
-    /// Counts the last nodes and pins what they lead to, in one step. A pin that is there gets the new name.
+    /// Counts the last nodes and pins what they lead to, in one step. A pin that is there gets the new name,
+    /// and a direct one becomes recursive.
     ///
     /// @param targets what the root stands for
     /// @return false if something below is not counted any more: nothing was changed
-    /// @throws IOException also if the root is pinned, but not in the same way
+    /// @throws IOException also if a direct pin would replace a recursive one
     boolean pin(Pin pin, List<Cid> targets, Collection<Linked> nodes) throws IOException {
         lock.lock();
         try {
             var change = new Change();
             Optional<Pin> before = checkSame(pin);
-            if (before.isEmpty() && !(add(nodes, change) && refer(targets, change))) {
+            boolean isUpgrade = before.isPresent() && !before.get().recursive() && pin.recursive();
+            if ((before.isEmpty() || isUpgrade) && !(add(nodes, change) && refer(targets, change))) {
                 return false;
+            }
+            if (isUpgrade) {
+                leave(Pins.targets(before.get()), change);
             }
             byte[] name = pin.name().getBytes(StandardCharsets.UTF_8);
             byte[] value = key((byte) (pin.recursive() ? 1 : 0), name);
@@ -188,17 +192,17 @@ final class References {
         }
     }
 
-    /// @param targets what the root stands for
     /// @return those to which nothing refers any more; nothing if there was no such pin
-    Optional<List<Cid>> unpin(Pin pin, List<Cid> targets) throws IOException {
+    Optional<List<Cid>> unpin(Cid root) throws IOException {
         lock.lock();
         try {
-            if (pin(pin.root()).isEmpty()) {
+            Optional<Pin> pin = pin(root);
+            if (pin.isEmpty()) {
                 return Optional.empty();
             }
             var change = new Change();
-            List<Cid> free = leave(targets, change);
-            change.notes.add(new Blocks.Note(key(PIN, pin.root().bytes()), new byte[0]));
+            List<Cid> free = leave(Pins.targets(pin.get()), change);
+            change.notes.add(new Blocks.Note(key(PIN, root.bytes()), new byte[0]));
             change.write();
             return Optional.of(free);
         } finally {

@@ -122,16 +122,19 @@ class PinsTest {
     }
 
     @Test
-    void a_direct_pin_keeps_its_block_alone() throws Exception {
+    void a_direct_pin_keeps_its_block_alone_until_it_becomes_recursive() throws Exception {
         var other = new Elsewhere();
         Cid leaf = other.raw("leaf");
         Cid root = other.node(leaf);
         store.pins().add(root, "", false, other);
         assertThat(store.has(leaf)).isFalse();
         assertThat(store.pins().isKept(root)).isTrue();
-        assertThatThrownBy(() -> store.pins().add(root, "", true, other)).hasMessageContaining("Remove that pin first");
+        store.pins().add(root, "", true, other);
+        assertThat(store.pins().isKept(leaf)).isTrue();
+        assertThat(store.collect().blocks()).isZero();
+        assertThatThrownBy(() -> store.pins().add(root, "", false, other)).hasMessageContaining("pinned recursively");
         assertThat(store.pins().remove(root)).isTrue();
-        assertThat(store.collect().blocks()).isEqualTo(1);
+        assertThat(store.collect().blocks()).isEqualTo(2);
     }
 
     @Test

@@ -34,7 +34,7 @@ final class StoreModel {
         List<Block> blocks = Dags.of(dag);
         switch (random.nextInt(9)) {
             case 0, 1, 2 -> {
-                boolean recursive = pins.containsKey(dag) ? pins.get(dag).recursive() : random.nextInt(4) > 0;
+                boolean recursive = (pins.containsKey(dag) && pins.get(dag).recursive()) || random.nextInt(4) > 0;
                 var pin = new Pin(root(dag), "name " + random.nextInt(5), recursive);
                 unsure = dag;
                 store.pins().add(pin.root(), pin.name(), recursive, Dags.source(blocks));

@@ -45,9 +45,7 @@ public record Payload(byte[] prefix, byte[] data) {
         if (version > 1 || length > Multihash.MAX_DIGEST || in.hasRemaining()) {
             throw new IllegalArgumentException("A block has an invalid CID prefix");
         }
-        Multicodec algorithm = Multicodec.of(function)
-                .orElseThrow(() -> new IllegalArgumentException("Unknown hash code %#x".formatted(function)));
-        return Block.of((int) version, codec, algorithm, (int) length, data);
+        return Block.of((int) version, codec, function, (int) length, data);
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class CarReader {
 
     private Map<String, Ipld> header() throws IOException {
         byte[] bytes = section(MAX_HEADER).orElseThrow(() -> new IllegalArgumentException("This CAR is empty"));
-        if (DagCbor.decode(bytes) instanceof Fields(Map<String, Ipld> fields)) {
+        if (DagCbor.decodeLoose(bytes) instanceof Fields(Map<String, Ipld> fields)) {
             return fields;
         }
         throw new IllegalArgumentException("This CAR has no header");

@@ -22,9 +22,8 @@ import network.mycelium.ipfs.core.ipld.Ipld.Real;
 import network.mycelium.ipfs.core.ipld.Ipld.Text;
 import network.mycelium.libp2p.multiformats.Cid;
 
-/// CBOR with one form for each value (ipld: dag-cbor). What is in any other form is refused, so that equal values have
-/// equal names: the shortest numbers, floats of 64 bits, keys by length and then by bytes, no lengths left open, no tag
-/// but 42 for links.
+/// CBOR with one canonical form for each value (ipld: dag-cbor), so that equal values have equal CIDs: the shortest
+/// numbers, floats of 64 bits, keys by length and then by bytes, no indefinite lengths, and no tag but 42 for links.
 public final class DagCbor {
     /// How deep values may be in each other.
     public static final int MAX_DEPTH = 1_000;
@@ -57,8 +56,9 @@ public final class DagCbor {
             case Int(BigInteger number) -> head(0, number.longValue(), out);
             case Real(double number) -> {
                 out.write(0xfb);
-                out.writeBytes(
-                        ByteBuffer.allocate(Double.BYTES).putDouble(number).array());
+                out.writeBytes(ByteBuffer.allocate(Double.BYTES)
+                        .putDouble(number == 0 ? 0 : number)
+                        .array());
             }
             case Text(String text) -> write(3, utf8(text), out);
             case Bytes(byte[] bytes) -> write(2, bytes, out);
@@ -117,7 +117,19 @@ public final class DagCbor {
 
     /// @throws IllegalArgumentException if the bytes are not exactly one value in its one form
     public static Ipld decode(byte[] bytes) {
-        var in = new Input(bytes);
+        return decode(bytes, true);
+    }
+
+    /// Also reads what older encoders wrote, as the specification's "Decode strictness" allows: keys in any order,
+    /// longer integers, shorter floats, negative zero, and strings that are not UTF-8 (see [NameBytes]).
+    ///
+    /// @throws IllegalArgumentException if the bytes are not exactly one value
+    public static Ipld decodeLoose(byte[] bytes) {
+        return decode(bytes, false);
+    }
+
+    private static Ipld decode(byte[] bytes, boolean strict) {
+        var in = new Input(bytes, strict);
         Ipld value = in.value(0);
         if (in.at < bytes.length) {
             throw in.wrong("%d bytes follow the value".formatted(bytes.length - in.at));
@@ -127,9 +139,11 @@ public final class DagCbor {
 
     private static final class Input {
         private final byte[] bytes;
+        private final boolean strict;
         private int at;
 
-        Input(byte[] bytes) {
+        Input(byte[] bytes, boolean strict) {
+            this.strict = strict;
             this.bytes = bytes;
         }
 
@@ -182,20 +196,34 @@ public final class DagCbor {
                 value = value << 8 | next();
             }
             boolean isShortest = count == 1 ? value >= 24 : value >>> 4 * count != 0;
-            if (!isShortest) {
+            if (strict && !isShortest) {
                 throw wrong("a number is not in its shortest form");
             }
             return value;
         }
 
         private Ipld simple(int head) {
+            if (strict && (head == 0xf9 || head == 0xfa)) {
+                throw wrong("unsupported value %#x".formatted(head));
+            }
             return switch (head) {
                 case 0xf4 -> new Bool(false);
                 case 0xf5 -> new Bool(true);
                 case 0xf6 -> new Null();
-                case 0xfb -> new Real(ByteBuffer.wrap(take(Double.BYTES)).getDouble());
+                case 0xf9 ->
+                    new Real(Float.float16ToFloat(
+                            ByteBuffer.wrap(take(Short.BYTES)).getShort()));
+                case 0xfa -> new Real(ByteBuffer.wrap(take(Float.BYTES)).getFloat());
+                case 0xfb -> real(ByteBuffer.wrap(take(Double.BYTES)).getLong());
                 default -> throw wrong("unsupported value %#x".formatted(head));
             };
+        }
+
+        private Ipld real(long bits) {
+            if (strict && bits == Long.MIN_VALUE) {
+                throw wrong("negative zero is not allowed");
+            }
+            return new Real(Double.longBitsToDouble(bits));
         }
 
         /// Before memory is taken for them, there must be bytes for so many.
@@ -213,6 +241,9 @@ public final class DagCbor {
         }
 
         private String text(byte[] utf8) {
+            if (!strict) {
+                return NameBytes.decode(utf8);
+            }
             try {
                 return StandardCharsets.UTF_8
                         .newDecoder()
@@ -240,11 +271,13 @@ public final class DagCbor {
                     throw wrong("a key is not a string");
                 }
                 byte[] key = take(number(head & 31));
-                if (before != null && compareKeys(before, key) >= 0) {
+                if (strict && before != null && compareKeys(before, key) >= 0) {
                     throw wrong("keys are out of order or duplicated");
                 }
                 before = key;
-                fields.put(text(key), value(depth + 1));
+                if (fields.put(text(key), value(depth + 1)) != null) {
+                    throw wrong("keys are duplicated");
+                }
             }
             return new Fields(fields);
         }

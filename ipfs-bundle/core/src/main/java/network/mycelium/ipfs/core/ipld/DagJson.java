@@ -37,7 +37,7 @@ public final class DagJson {
     public static byte[] encode(Ipld value) {
         var out = new StringBuilder();
         write(value, out);
-        return out.toString().getBytes(StandardCharsets.UTF_8);
+        return NameBytes.display(out.toString()).getBytes(StandardCharsets.UTF_8);
     }
 
     private static void write(Ipld value, StringBuilder out) {

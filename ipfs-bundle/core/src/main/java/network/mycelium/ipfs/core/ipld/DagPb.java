@@ -19,7 +19,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 ///
 /// @param data not copied
 public record DagPb(List<Link> links, Optional<byte[]> data) {
-    /// @param name what it is called here; missing is not empty
+    /// @param name as [NameBytes] holds it; missing is not empty
     /// @param size of all blocks below it, as its author declares
     public record Link(Cid cid, Optional<String> name, OptionalLong size) {
         public static Link of(Cid cid, String name, long size) {
@@ -35,7 +35,7 @@ public record DagPb(List<Link> links, Optional<byte[]> data) {
         var out = new ProtoWriter();
         for (Link link : links) {
             var one = new ProtoWriter().bytes(1, link.cid().bytes());
-            link.name().ifPresent(name -> one.text(2, name));
+            link.name().ifPresent(name -> one.bytes(2, NameBytes.encode(name)));
             link.size().ifPresent(size -> one.varint(3, size));
             out.message(2, one);
         }
@@ -75,7 +75,7 @@ public record DagPb(List<Link> links, Optional<byte[]> data) {
             }
             switch (field) {
                 case 1 -> cid = Cid.parse(in.bytes());
-                case 2 -> name = Optional.of(in.utf8());
+                case 2 -> name = Optional.of(NameBytes.decode(in.bytes()));
                 case 3 -> size = OptionalLong.of(in.varint());
                 default -> throw new IllegalArgumentException("a dag-pb link has the unknown field " + field);
             }

@@ -12,7 +12,9 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 
 /// Which blocks a block leads to, whatever its format.
 public final class Links {
-    private static final long CBOR = 0x51;
+    /// The codec of plain CBOR.
+    public static final long CBOR = 0x51;
+
     /// The codecs whose links can be read, and those that have none.
     private static final Set<Long> KNOWN = Set.of(
             Multicodec.DAG_PB.code(),
@@ -57,7 +59,7 @@ public final class Links {
         }
         List<Cid> found = new ArrayList<>();
         if (codec == Multicodec.DAG_CBOR.code()) {
-            collect(DagCbor.decode(block.data()), found);
+            collect(DagCbor.decodeLoose(block.data()), found);
         } else if (codec == Multicodec.DAG_JSON.code()) {
             collect(DagJson.decode(block.data()), found);
         }

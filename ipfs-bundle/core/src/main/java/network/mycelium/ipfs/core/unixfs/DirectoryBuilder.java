@@ -1,7 +1,5 @@
 package network.mycelium.ipfs.core.unixfs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +13,7 @@ import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSink;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.DagPb.Link;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
@@ -27,7 +26,7 @@ public final class DirectoryBuilder {
     private final Profile profile;
     private final BlockSink sink;
     private final Map<String, Entry> entries =
-            new TreeMap<>((one, other) -> Arrays.compareUnsigned(one.getBytes(UTF_8), other.getBytes(UTF_8)));
+            new TreeMap<>((one, other) -> Arrays.compareUnsigned(NameBytes.encode(one), NameBytes.encode(other)));
 
     private final Metadata metadata;
 
@@ -58,7 +57,7 @@ public final class DirectoryBuilder {
     }
 
     public static Entry symlink(String target, Metadata metadata, Profile profile, BlockSink sink) throws IOException {
-        UnixFs data = UnixFs.of(Type.SYMLINK, Optional.of(target.getBytes(UTF_8)), OptionalLong.empty(), List.of())
+        UnixFs data = UnixFs.of(Type.SYMLINK, Optional.of(NameBytes.encode(target)), OptionalLong.empty(), List.of())
                 .with(metadata);
         Block block = profile.block(Multicodec.DAG_PB, new DagPb(List.of(), Optional.of(data.encode())).encode());
         sink.put(block);
@@ -71,7 +70,7 @@ public final class DirectoryBuilder {
         for (Map.Entry<String, Entry> one : entries.entrySet()) {
             Entry entry = one.getValue();
             links.add(Link.of(entry.cid(), one.getKey(), entry.total()));
-            size += one.getKey().getBytes(UTF_8).length + entry.cid().bytes().length;
+            size += NameBytes.encode(one.getKey()).length + entry.cid().bytes().length;
         }
         UnixFs data = UnixFs.of(Type.DIRECTORY, Optional.empty(), OptionalLong.empty(), List.of())
                 .with(metadata);
@@ -85,7 +84,7 @@ public final class DirectoryBuilder {
     /// As a trie, however small.
     Entry sharded() throws IOException {
         List<Named> all = entries.entrySet().stream()
-                .map(one -> new Named(one.getKey(), Murmur3.hash(one.getKey().getBytes(UTF_8)), one.getValue()))
+                .map(one -> new Named(one.getKey(), Murmur3.hash(NameBytes.encode(one.getKey())), one.getValue()))
                 .toList();
         return shard(all, 0);
     }

@@ -1,6 +1,7 @@
 package network.mycelium.ipfs.core.unixfs;
 
 import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.Hashes;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
 /// How files and directories become blocks. The same profile gives the same CIDs (IPIP-0499).
@@ -10,7 +11,8 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 /// @param width links of a file's node at most
 /// @param rawLeaves whether leaves are the bare content
 /// @param countsLinks whether a directory's size is that of its names and CIDs, else that of its block
-public record Profile(int version, int chunk, int width, boolean rawLeaves, boolean countsLinks) {
+/// @param hash the multihash code of a function of [Hashes]
+public record Profile(int version, int chunk, int width, boolean rawLeaves, boolean countsLinks, long hash) {
     /// `unixfs-v1-2025`.
     public static final Profile V1_2025 = new Profile(1, 1 << 20, 1_024, true, false);
 
@@ -20,14 +22,25 @@ public record Profile(int version, int chunk, int width, boolean rawLeaves, bool
     /// A larger directory becomes a trie.
     static final int MAX_DIRECTORY = 256 << 10;
 
+    /// A profile that hashes with SHA-256.
+    public Profile(int version, int chunk, int width, boolean rawLeaves, boolean countsLinks) {
+        this(version, chunk, width, rawLeaves, countsLinks, Multicodec.SHA2_256.code());
+    }
+
     public Profile withRawLeaves(boolean raw) {
-        return new Profile(version, chunk, width, raw, countsLinks);
+        return new Profile(version, chunk, width, raw, countsLinks, hash);
+    }
+
+    public Profile withWidth(int links) {
+        return new Profile(version, chunk, links, rawLeaves, countsLinks, hash);
+    }
+
+    public Profile withHash(long function) {
+        return new Profile(version, chunk, width, rawLeaves, countsLinks, function);
     }
 
     /// Names a block as this profile does. What is no dag-pb has no CID of version 0.
     Block block(Multicodec codec, byte[] data) {
-        return codec == Multicodec.DAG_PB
-                ? Block.of(version, codec.code(), Multicodec.SHA2_256, 32, data)
-                : Block.of(codec, data);
+        return Block.of(codec == Multicodec.DAG_PB ? version : 1, codec.code(), hash, Hashes.DEFAULT_LENGTH, data);
     }
 }

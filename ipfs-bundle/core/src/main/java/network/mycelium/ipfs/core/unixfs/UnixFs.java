@@ -1,5 +1,6 @@
 package network.mycelium.ipfs.core.unixfs;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.libp2p.multiformats.Varint;
 
 /// What a node of a file system says of itself: the message `Data` in the bytes of dag-pb.
 ///
@@ -98,7 +100,7 @@ public record UnixFs(
                 case 1 -> type = type(in.varint());
                 case 2 -> data = in.bytes();
                 case 3 -> size = OptionalLong.of(length(in.varint()));
-                case 4 -> sizes.add(length(in.varint()));
+                case 4 -> addSizes(in, sizes);
                 case 5 -> hash = OptionalLong.of(in.varint());
                 case 6 -> fanout = OptionalLong.of(in.varint());
                 case 7 -> mode = OptionalInt.of((int) in.varint());
@@ -110,6 +112,20 @@ public record UnixFs(
             throw new IllegalArgumentException("a UnixFS node has no type");
         }
         return new UnixFs(type, Optional.ofNullable(data), size, sizes, hash, fanout, mode, modified);
+    }
+
+    /// Protobuf lets a writer pack a repeated number into one field of bytes.
+    private static void addSizes(ProtoReader in, List<Long> sizes) {
+        long size;
+        try {
+            size = in.varint();
+        } catch (IllegalArgumentException notVarint) {
+            for (ByteBuffer packed = in.view(); packed.hasRemaining(); ) {
+                sizes.add(Varint.read(packed));
+            }
+            return;
+        }
+        sizes.add(length(size));
     }
 
     private static Type type(long number) {

@@ -1,7 +1,5 @@
 package network.mycelium.ipfs.core.unixfs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -12,6 +10,7 @@ import java.util.Set;
 import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.DagPb.Link;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.ipfs.core.unixfs.FileContent.Part;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -87,6 +86,10 @@ public final class UnixFsReader {
         if (node.data().sizes().size() != node.links().links().size()) {
             throw wrong(cid, "it lacks the size of a part");
         }
+        if (node.links().links().stream()
+                .anyMatch(link -> !link.name().orElse("").isEmpty())) {
+            throw wrong(cid, "a link to a part of a file has a name");
+        }
         for (long part : node.data().sizes()) {
             size += part;
             if (size < 0) {
@@ -129,7 +132,7 @@ public final class UnixFsReader {
         if (node.data().type() != Type.SYMLINK) {
             throw wrong(symlink, "it is not a symlink");
         }
-        return new String(node.data().data().orElse(new byte[0]), UTF_8);
+        return NameBytes.decode(node.data().data().orElse(new byte[0]));
     }
 
     /// The entries of a directory, in their order; of two of one name the first.
@@ -212,7 +215,7 @@ public final class UnixFsReader {
 
     /// The entry of that name. Of a trie only the blocks on the way are asked for.
     public Optional<Link> find(Cid directory, String name) throws IOException {
-        long hash = Murmur3.hash(name.getBytes(UTF_8));
+        long hash = Murmur3.hash(NameBytes.encode(name));
         int used = 0;
         Cid at = directory;
         while (true) {

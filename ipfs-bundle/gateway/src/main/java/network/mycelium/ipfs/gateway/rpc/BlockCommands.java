@@ -1,21 +1,28 @@
 package network.mycelium.ipfs.gateway.rpc;
 
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.Hashes;
+import network.mycelium.ipfs.core.ipld.Links;
 import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.support.http.HttpException;
 
 /// `block`: blocks as they are.
 record BlockCommands(RpcNode node) {
-    Map<String, Command> all() {
-        return Map.of(
-                "block/get", this::get, "block/stat", this::stat, "block/put", this::put, "block/rm", this::remove);
+    List<Endpoint> all() {
+        return List.of(
+                Endpoint.of("block/get", this::get),
+                Endpoint.of("block/stat", this::stat),
+                Endpoint.of(
+                        "block/put", this::put, "cid-codec", "format|f", "mhlen", "mhtype", "pin", "allow-big-block"),
+                Endpoint.of("block/rm", this::remove, "force|f", "quiet|q"));
     }
 
     private Block find(Call call) throws IOException {
@@ -37,25 +44,27 @@ record BlockCommands(RpcNode node) {
 
     private void put(Call call) throws IOException {
         String format = call.options().text("format").orElse("");
-        String codec = format.isEmpty() ? call.options().text("cid-codec").orElse("raw") : format;
-        Multicodec hash = codec(call.options().text("mhtype").orElse("sha2-256"));
+        long codec = switch (format) {
+            case "" -> codec(call.options().text("cid-codec").orElse("raw"));
+            case "v0", "protobuf" -> Multicodec.DAG_PB.code();
+            case "cbor" -> Multicodec.DAG_CBOR.code();
+            default -> codec(format);
+        };
+        long hash = hash(call.options().text("mhtype").orElse("sha2-256"));
         long length = call.options().number("mhlen").orElse(-1);
         boolean pin = call.options().flag("pin", false);
         Multipart files = call.files();
         for (Optional<Part> next; (next = files.next()).isPresent(); ) {
             byte[] data = data(next.get());
-            Multihash name = Multihash.digest(hash, data, length < 0 ? Integer.MAX_VALUE : (int) length);
-            if (name.digest().length < 20) {
-                throw new HttpException(400, "a hash of less than 20 bytes is not safe");
+            int wanted = length < 0 ? Hashes.DEFAULT_LENGTH : Math.clamp(length, 0, Hashes.DEFAULT_LENGTH);
+            Block block = Block.of(format.equals("v0") ? 0 : 1, codec, hash, wanted, data);
+            int size = block.cid().hash().digest().length;
+            if (size < Hashes.MIN_LENGTH || length > size) {
+                throw new HttpException(
+                        400, "mhlen must be from %d to the length of the hash".formatted(Hashes.MIN_LENGTH));
             }
-            Cid cid = switch (codec) {
-                case "v0" -> new Cid(0, Multicodec.DAG_PB.code(), name);
-                case "protobuf" -> Cid.of(Multicodec.DAG_PB, name);
-                case "cbor" -> Cid.of(Multicodec.DAG_CBOR, name);
-                default -> Cid.of(codec(codec), name);
-            };
-            node.content().put(new Block(cid, data), pin ? Optional.of("") : Optional.empty());
-            call.emit("Key", call.text(cid), "Size", data.length);
+            node.content().put(block, pin ? Optional.of("") : Optional.empty());
+            call.emit("Key", call.text(block.cid()), "Size", data.length);
         }
     }
 
@@ -67,9 +76,25 @@ record BlockCommands(RpcNode node) {
         return data;
     }
 
-    static Multicodec codec(String label) throws HttpException {
-        return Multicodec.named(label)
-                .orElseThrow(() -> new HttpException(400, "%s is not known to this node".formatted(label)));
+    static long codec(String name) throws HttpException {
+        return switch (name) {
+            case "cbor" -> Links.CBOR;
+            case "git-raw" -> 0x78;
+            case "dag-jose" -> 0x85;
+            default ->
+                Multicodec.named(name)
+                        .orElseThrow(() -> new HttpException(400, "this node does not know the codec " + name))
+                        .code();
+        };
+    }
+
+    /// The identity function is left out: it fits only the smallest blocks.
+    static long hash(String name) throws HttpException {
+        OptionalLong code = Hashes.code(name.toLowerCase(Locale.ROOT));
+        if (code.isEmpty() || code.getAsLong() == Multicodec.IDENTITY.code()) {
+            throw new HttpException(400, "this node does not offer the hash function " + name);
+        }
+        return code.getAsLong();
     }
 
     private void remove(Call call) throws IOException {

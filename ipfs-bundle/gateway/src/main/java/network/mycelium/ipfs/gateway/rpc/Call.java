@@ -1,10 +1,10 @@
 package network.mycelium.ipfs.gateway.rpc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,6 +13,8 @@ import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.core.ipld.DagJson;
 import network.mycelium.ipfs.core.ipld.Ipld;
+import network.mycelium.ipfs.core.ipld.NameBytes;
+import network.mycelium.ipfs.gateway.blocks.DeferredOutput;
 import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multibase;
@@ -30,18 +32,23 @@ public final class Call {
     private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(h|ms|m|s|us|µs|ns)");
 
     private final HttpRequest request;
+    private final Options options;
     private final Names names;
     private final Duration patience;
     private final Optional<Multibase> base;
+    private final boolean upgrades;
+    private Optional<DeferredOutput> bytes = Optional.empty();
     private Optional<OutputStream> out = Optional.empty();
     private long flushed;
     private Optional<List<String>> arguments = Optional.empty();
 
-    Call(HttpRequest request, Names names, Duration patience) throws HttpException {
+    Call(HttpRequest request, Options options, Names names, Duration patience) throws HttpException {
+        this.options = options;
         this.names = names;
         this.request = request;
-        this.patience = patience(request.query(), patience);
-        this.base = base(request.query());
+        this.patience = patience(options.query(), patience);
+        this.base = base(options.query());
+        this.upgrades = options.query().flag("upgrade-cidv0-in-output", base.isPresent());
     }
 
     private static Duration patience(Query query, Duration otherwise) throws HttpException {
@@ -78,24 +85,21 @@ public final class Call {
 
     private static Optional<Multibase> base(Query query) throws HttpException {
         Optional<String> name = query.text("cid-base");
-        if (name.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                switch (name.get()) {
-                    case "base32", "b" -> Multibase.BASE32;
-                    case "base36", "k" -> Multibase.BASE36;
-                    case "base58btc", "z" -> Multibase.BASE58_BTC;
-                    case "base16", "f" -> Multibase.BASE16;
-                    case "base64", "m" -> Multibase.BASE64;
-                    case "base64url", "u" -> Multibase.BASE64_URL;
-                    default -> throw new HttpException(400, "CIDs are not written in the base " + name.get());
-                });
+        return name.isEmpty() ? Optional.empty() : Optional.of(base(name.get()));
+    }
+
+    /// A multibase by its name, such as `base36`, or by its prefix.
+    static Multibase base(String name) throws HttpException {
+        return Arrays.stream(Multibase.values())
+                .filter(base -> base.name().replace("_", "").equalsIgnoreCase(name)
+                        || base.encode(new byte[0]).equals(name))
+                .findFirst()
+                .orElseThrow(() -> new HttpException(400, "unknown multibase " + name));
     }
 
     /// By their long names.
     public Query options() {
-        return request.query();
+        return options.query();
     }
 
     /// The timeout for a block or a name; zero for a request that is offline.
@@ -112,7 +116,7 @@ public final class Call {
     }
 
     private List<String> readArguments() throws IOException {
-        List<String> given = request.query().all("arg");
+        List<String> given = options.arguments();
         if (!given.isEmpty()
                 || request.header("Content-Type")
                         .filter(type -> type.startsWith("multipart/"))
@@ -127,7 +131,7 @@ public final class Call {
         if (lines.length > MAX_ARGUMENTS) {
             throw new HttpException(400, "Arguments have %d bytes at most".formatted(MAX_ARGUMENTS));
         }
-        return new String(lines, UTF_8).lines().filter(line -> !line.isBlank()).toList();
+        return NameBytes.decode(lines).lines().filter(line -> !line.isBlank()).toList();
     }
 
     /// The same for a command that needs at least one.
@@ -165,14 +169,24 @@ public final class Call {
 
     /// A CID in the base that was asked for.
     public String text(Cid cid) {
-        if (base.isEmpty()) {
+        if (cid.version() == 0 ? !upgrades : base.isEmpty()) {
             return cid.toString();
         }
-        // What has version 0 has one base alone.
-        boolean isOld = cid.version() == 0;
-        return isOld && base.get() == Multibase.BASE58_BTC
-                ? cid.toString()
-                : base.get().encode(isOld ? new Cid(1, cid.codec(), cid.hash()).bytes() : cid.bytes());
+        return base.orElse(Multibase.BASE32).encode(new Cid(1, cid.codec(), cid.hash()).bytes());
+    }
+
+    /// A step that writes to the client.
+    interface Output {
+        void run() throws IOException;
+    }
+
+    /// Runs it where no checked exception may pass. [Rpc] unwraps the exception.
+    static void unchecked(Output output) {
+        try {
+            output.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Answers with one value more.
@@ -205,17 +219,22 @@ public final class Call {
     /// Answers with bytes.
     ///
     /// @param length of what is in them, for who shows progress; negative if it is not known
-    public OutputStream stream(String type, long length) throws IOException {
-        request.set("X-Stream-Output", "1").set("Content-Type", type);
-        if (length >= 0) {
-            request.set("X-Content-Length", Long.toString(length));
-        }
-        return request.answer(200, -1);
+    public OutputStream stream(String type, long length) {
+        bytes = Optional.of(new DeferredOutput(() -> {
+            request.set("X-Stream-Output", "1").set("Content-Type", type);
+            if (length >= 0) {
+                request.set("X-Content-Length", Long.toString(length));
+            }
+            return request.answer(200, -1);
+        }));
+        return bytes.get();
     }
 
     /// Answers that there is nothing to say, if nothing was said.
     void finish() throws IOException {
-        if (!request.isAnswered()) {
+        if (bytes.isPresent()) {
+            bytes.get().finish();
+        } else if (!request.isAnswered()) {
             request.set("X-Chunked-Output", "1").set("Content-Type", "application/json");
             request.answer(200, 0);
         }

@@ -6,48 +6,67 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.content.CarImport;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.content.dag.DagWalk;
 import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.Hashes;
 import network.mycelium.ipfs.core.ipld.DagCbor;
 import network.mycelium.ipfs.core.ipld.DagJson;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.gateway.rpc.Multipart.Part;
 import network.mycelium.libp2p.multiformats.Cid;
-import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.support.http.HttpException;
 
 /// `dag`: values, and archives of all that a block leads to.
 record DagCommands(RpcNode node) {
     private static final Optional<String> UNNAMED = Optional.of("");
 
-    Map<String, Command> all() {
-        return Map.of(
-                "dag/get", this::get,
-                "dag/put", this::put,
-                "dag/resolve", this::resolve,
-                "dag/import", this::load,
-                "dag/export", this::export,
-                "dag/stat", this::stat);
+    List<Endpoint> all() {
+        return List.of(
+                Endpoint.of("dag/get", this::get, "output-codec"),
+                Endpoint.of(
+                        "dag/put",
+                        this::put,
+                        "input-codec|input-enc",
+                        "store-codec",
+                        "format",
+                        "hash",
+                        "pin",
+                        "allow-big-block"),
+                Endpoint.of("dag/resolve", this::resolve),
+                Endpoint.of(
+                                "dag/import",
+                                this::load,
+                                "pin-roots",
+                                "stats",
+                                "silent",
+                                "allow-big-block",
+                                "fast-provide-root")
+                        .without("fast-provide-wait"),
+                Endpoint.of("dag/export", this::export, "progress|p"),
+                Endpoint.of("dag/stat", this::stat, "progress|p"));
     }
 
     private void get(Call call) throws IOException {
         String codec = call.options().text("output-codec").orElse("dag-json");
         try (Reading reading = node.content().read(call.patience())) {
-            Ipld value = reading.value(reading.resolve(call.path(call.argument())));
-            byte[] bytes = switch (codec) {
-                case "dag-json", "json" -> DagJson.encode(value);
-                case "dag-cbor", "cbor" -> DagCbor.encode(value);
-                case "raw" -> raw(value);
-                default -> throw new HttpException(400, "this cannot be written as " + codec);
-            };
+            Ipld value = reading.value(reading.resolveValue(call.path(call.argument())));
+            byte[] bytes = encode(codec, value);
             call.stream("text/plain", bytes.length).write(bytes);
         }
+    }
+
+    private static byte[] encode(String codec, Ipld value) throws HttpException {
+        return switch (codec) {
+            case "dag-json", "json" -> DagJson.encode(value);
+            case "dag-cbor", "cbor" -> DagCbor.encode(value);
+            case "raw" -> raw(value);
+            default -> throw new HttpException(400, "this cannot be written as " + codec);
+        };
     }
 
     private static byte[] raw(Ipld value) throws HttpException {
@@ -59,18 +78,21 @@ record DagCommands(RpcNode node) {
 
     private void put(Call call) throws IOException {
         String input = call.options().text("input-codec").orElse("dag-json");
-        Multicodec codec =
-                BlockCommands.codec(call.options().text("store-codec").orElse("dag-cbor"));
-        if (!call.options().text("hash").orElse("sha2-256").equals("sha2-256")) {
-            throw new HttpException(400, "values are named by sha2-256 here");
-        }
+        // ipfshttpclient sends format and input-enc, the names of Kubo before 0.10.
+        String store = call.options()
+                .text("store-codec")
+                .or(() -> call.options().text("format").map(old -> old.equals("cbor") ? "dag-cbor" : old))
+                .orElse("dag-cbor");
+        long codec = BlockCommands.codec(store);
+        long hash = BlockCommands.hash(call.options().text("hash").orElse("sha2-256"));
         Optional<String> pin = call.options().flag("pin", false) ? UNNAMED : Optional.empty();
         Multipart files = call.files();
         for (Optional<Part> next; (next = files.next()).isPresent(); ) {
             byte[] data = BlockCommands.data(next.get());
-            Cid cid = input.equals(codec.label()) && codec != Multicodec.DAG_JSON
-                    ? node.content().put(checked(Block.of(codec, data)), pin)
-                    : node.content().put(decode(input, data), codec, pin);
+            byte[] stored = input.equals("dag-pb") && store.equals(input)
+                    ? DagPb.decode(data).encode()
+                    : encode(store, decode(input, data));
+            Cid cid = node.content().put(Block.of(1, codec, hash, Hashes.DEFAULT_LENGTH, stored), pin);
             call.emit("Cid", new Ipld.Link(cid));
         }
     }
@@ -78,24 +100,16 @@ record DagCommands(RpcNode node) {
     private static Ipld decode(String codec, byte[] data) throws HttpException {
         return switch (codec) {
             case "dag-json", "json" -> DagJson.decode(data);
-            case "dag-cbor", "cbor" -> DagCbor.decode(data);
+            case "dag-cbor", "cbor" -> DagCbor.decodeLoose(data);
+            case "dag-pb" -> DagPb.decode(data).value();
             case "raw" -> new Ipld.Bytes(data);
             default -> throw new HttpException(400, "values are not read as " + codec);
         };
     }
 
-    private static Block checked(Block block) {
-        if (block.cid().codec() == Multicodec.DAG_PB.code()) {
-            DagPb.decode(block.data());
-        } else if (block.cid().codec() == Multicodec.DAG_CBOR.code()) {
-            DagCbor.decode(block.data());
-        }
-        return block;
-    }
-
     private void resolve(Call call) throws IOException {
         try (Reading reading = node.content().read(call.patience())) {
-            ResolvedPath place = reading.resolve(call.path(call.argument()));
+            ResolvedPath place = reading.resolveValue(call.path(call.argument()));
             call.emit("Cid", new Ipld.Link(place.cid()), "RemPath", String.join("/", place.within()));
         }
     }
@@ -136,7 +150,6 @@ record DagCommands(RpcNode node) {
     private void export(Call call) throws IOException {
         try (Reading reading = node.content().read(call.patience())) {
             Cid root = reading.find(call.path(call.argument()));
-            reading.blocks().get(root);
             OutputStream out = new BufferedOutputStream(call.stream("application/vnd.ipld.car", -1), 32 << 10);
             reading.writeCar(List.of(root), out);
             out.flush();

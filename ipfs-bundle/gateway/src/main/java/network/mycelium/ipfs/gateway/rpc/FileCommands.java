@@ -3,21 +3,24 @@ package network.mycelium.ipfs.gateway.rpc;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.content.Item;
+import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.content.Stat;
 import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Ipld;
+import network.mycelium.ipfs.core.ipld.NameBytes;
+import network.mycelium.ipfs.core.unixfs.UnixFs.Time;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
@@ -28,9 +31,17 @@ record FileCommands(Content content) {
     private static final int BUFFER = 32 << 10;
     /// Go's time of nothing.
     private static final String NO_TIME = "0001-01-01T00:00:00Z";
+    /// The end of the year 9999, after which Go reads no time.
+    private static final long LAST_SECOND = 253_402_300_799L;
 
-    Map<String, Command> all() {
-        return Map.of("cat", this::cat, "get", this::get, "ls", this::list, "resolve", this::resolve);
+    List<Endpoint> all() {
+        return List.of(
+                Endpoint.of("cat", this::cat, "offset|o", "length|l", "progress|p"),
+                Endpoint.of(
+                        "get", this::get, "archive|a", "compress|C", "compression-level|l", "output|o", "progress|p"),
+                Endpoint.of("ls", this::list, "resolve-type", "size", "stream|s", "headers|v", "long|l"),
+                Endpoint.of("resolve", this::resolve, "recursive|r")
+                        .without("dht-record-count|dhtrc", "dht-timeout|dhtt"));
     }
 
     private record Part(Cid file, long from, long to) {}
@@ -75,9 +86,8 @@ record FileCommands(Content content) {
         }
         try (Reading reading = content.read(call.patience())) {
             Stat stat = reading.stat(reading.find(path));
-            String name = path.names().isEmpty()
-                    ? call.argument().replaceFirst(".*/(?=.)", "")
-                    : path.names().getLast();
+            // The client expects the last name of its own argument, whatever a name in it resolves to.
+            String name = call.argument().replaceFirst("(?s).*/(?=[^/])", "").replace("/", "");
             long size = stat.type() == Type.FILE ? stat.size() : stat.cumulative();
             OutputStream to = call.stream(compress ? "application/gzip" : "application/x-tar", size);
             OutputStream out = new BufferedOutputStream(compress ? zip(to, level) : to, BUFFER);
@@ -85,7 +95,8 @@ record FileCommands(Content content) {
             if (compress && stat.type() == Type.FILE && !call.options().flag("archive", false)) {
                 reading.read(stat.cid(), 0, stat.size(), out);
             } else {
-                reading.writeTar(stat.cid(), name.replace("/", ""), out);
+                reading.writeTar(
+                        stat.cid(), name.matches("\\.\\.?") ? stat.cid().toString() : name, out);
             }
             out.flush();
             if (compress) {
@@ -111,8 +122,9 @@ record FileCommands(Content content) {
 
     private void list(Call call) throws IOException {
         boolean stream = call.options().flag("stream", false);
-        boolean look =
-                call.options().flag("resolve-type", true) || call.options().flag("size", true);
+        boolean look = call.options().flag("resolve-type", true)
+                || call.options().flag("size", true)
+                || call.options().flag("long", false);
         List<Object> objects = new ArrayList<>();
         try (Reading reading = content.read(call.patience())) {
             for (String argument : call.someArguments()) {
@@ -157,28 +169,42 @@ record FileCommands(Content content) {
     }
 
     private static Ipld link(Call call, Reading reading, Item item, boolean look) throws IOException {
-        long size = item.cumulative();
-        int type = Type.FILE.ordinal();
-        String target = "";
-        if (item.cid().codec() == Multicodec.DAG_PB.code()) {
-            Optional<Stat> stat = look ? Optional.of(reading.stat(item.cid())) : Optional.empty();
-            size = stat.map(Stat::size).orElse(0L);
-            type = stat.map(one -> one.isDirectory() ? Type.DIRECTORY : one.type())
-                    .orElse(Type.RAW)
-                    .ordinal();
-            target = type == Type.SYMLINK.ordinal() ? reading.target(item.cid()) : "";
-        }
+        boolean isRaw = item.cid().codec() == Multicodec.RAW.code();
+        Optional<Stat> stat = look && !isRaw ? reading.statEntry(item.cid()) : Optional.empty();
+        Type type =
+                stat.map(one -> one.isDirectory() ? Type.DIRECTORY : one.type()).orElse(isRaw ? Type.FILE : Type.RAW);
+        String target = type == Type.SYMLINK ? reading.target(item.cid()) : "";
+        long size = type == Type.SYMLINK
+                ? NameBytes.encode(target).length
+                : stat.map(Stat::size).orElse(isRaw ? item.cumulative() : 0L);
         return Json.of(
                 "Name", item.name(),
                 "Hash", call.text(item.cid()),
                 "Size", size,
-                "Type", type,
+                "Type", type.ordinal(),
                 "Target", target,
-                "Mode", 0,
-                "ModTime", NO_TIME);
+                "Mode", stat.map(FileCommands::mode).orElse(0L),
+                "ModTime", stat.flatMap(Stat::modified).map(FileCommands::time).orElse(NO_TIME));
+    }
+
+    private static long mode(Stat stat) {
+        long kind = stat.isDirectory() ? 1L << 31 : stat.type() == Type.SYMLINK ? 1L << 27 : 0;
+        return stat.mode().isEmpty()
+                ? 0
+                : kind | GoFileMode.fromPosix(stat.mode().getAsInt());
+    }
+
+    private static String time(Time time) {
+        long seconds = Math.clamp(time.seconds(), Instant.parse(NO_TIME).getEpochSecond(), LAST_SECOND);
+        return Instant.ofEpochSecond(seconds, time.nanos()).toString();
     }
 
     private void resolve(Call call) throws IOException {
+        if (Names.isNamed(call.argument()) && !call.options().flag("recursive", true)) {
+            call.emit(
+                    "Path", call.names().step(call.argument(), call.patience()).path());
+            return;
+        }
         try (Reading reading = content.read(call.patience())) {
             ResolvedPath place = reading.resolve(call.path(call.argument()));
             String rest = place.within().isEmpty() ? "" : "/" + String.join("/", place.within());

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.support.http.HttpException;
 
 /// Files in a request (RFC 7578), one after the other, as they arrive. It holds a buffer and no file. For one thread.
@@ -104,11 +105,11 @@ public final class Multipart {
         var out = new ByteArrayOutputStream();
         while (true) {
             if (position == limit && !fill()) {
-                return out.toString(UTF_8);
+                return NameBytes.decode(out.toByteArray());
             }
             byte next = buffer[position++];
             if (next == '\n') {
-                return out.toString(UTF_8).stripTrailing();
+                return NameBytes.decode(out.toByteArray()).stripTrailing();
             }
             out.write(next);
             if (out.size() > MAX_HEAD) {

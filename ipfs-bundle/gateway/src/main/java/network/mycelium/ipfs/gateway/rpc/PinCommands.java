@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.dag.DagWalk;
-import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.store.Pin;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.support.http.HttpException;
@@ -19,13 +16,13 @@ import network.mycelium.support.http.HttpException;
 record PinCommands(RpcNode node) {
     private static final int MAX_NAME = 255;
 
-    Map<String, Command> all() {
-        return Map.of(
-                "pin/add", this::add,
-                "pin/rm", this::remove,
-                "pin/ls", this::list,
-                "pin/update", this::update,
-                "pin/verify", this::verify);
+    List<Endpoint> all() {
+        return List.of(
+                Endpoint.of("pin/add", this::add, "name|n", "progress", "recursive|r"),
+                Endpoint.of("pin/rm", this::remove, "recursive|r"),
+                Endpoint.of("pin/ls", this::list, "name|n", "names", "stream|s", "type|t", "quiet|q"),
+                Endpoint.of("pin/update", this::update, "unpin"),
+                Endpoint.of("pin/verify", this::verify, "verbose", "quiet|q"));
     }
 
     private List<Cid> roots(Call call) throws IOException {
@@ -44,9 +41,15 @@ record PinCommands(RpcNode node) {
             throw new HttpException(400, "the name of a pin has %d bytes at most".formatted(MAX_NAME));
         }
         boolean recursive = call.options().flag("recursive", true);
+        boolean progress = call.options().flag("progress", false);
+        long[] fetched = new long[1];
         List<Object> pinned = new ArrayList<>();
         for (Cid root : roots(call)) {
-            node.content().pin(root, name, recursive, call.patience());
+            node.content().pin(root, name, recursive, call.patience(), block -> {
+                if (progress) {
+                    call.emit("Progress", ++fetched[0]);
+                }
+            });
             pinned.add(call.text(root));
         }
         call.emit("Pins", pinned);
@@ -55,8 +58,12 @@ record PinCommands(RpcNode node) {
     private void remove(Call call) throws IOException {
         List<Object> unpinned = new ArrayList<>();
         for (Cid root : roots(call)) {
+            if (!call.options().flag("recursive", true)
+                    && node.pins().of(root).filter(Pin::recursive).isPresent()) {
+                throw new IOException("%s is pinned recursively".formatted(root));
+            }
             if (!node.pins().remove(root)) {
-                throw new IOException("%s is not pinned, or as a part of something else".formatted(root));
+                throw new IOException("%s is not pinned or pinned indirectly".formatted(root));
             }
             unpinned.add(call.text(root));
         }
@@ -79,83 +86,12 @@ record PinCommands(RpcNode node) {
         call.emit("Pins", List.of(call.text(roots.getFirst()), call.text(roots.getLast())));
     }
 
-    private static String type(Pin pin) {
-        return pin.recursive() ? "recursive" : "direct";
-    }
-
     private void list(Call call) throws IOException {
-        String type = call.options().text("type").orElse("all");
-        if (!List.of("all", "direct", "recursive", "indirect").contains(type)) {
-            throw new HttpException(
-                    400, "invalid type '%s', must be one of {direct, indirect, recursive, all}".formatted(type));
-        }
-        var answer = new Listing(call);
-        if (!call.arguments().isEmpty()) {
-            for (Cid cid : roots(call)) {
-                Optional<Pin> pin = node.pins().of(cid).filter(one -> type.equals("all") || type.equals(type(one)));
-                boolean below = pin.isEmpty()
-                        && (type.equals("all") || type.equals("indirect"))
-                        && node.pins().isKept(cid);
-                if (pin.isEmpty() && !below) {
-                    throw new IOException("path '%s' is not pinned".formatted(cid));
-                }
-                answer.add(
-                        cid,
-                        pin.map(PinCommands::type).orElse("indirect"),
-                        pin.map(Pin::name).orElse(""));
-            }
+        var listing = new PinListing(node, call);
+        if (call.arguments().isEmpty()) {
+            listing.everything();
         } else {
-            // What is below a root is not listed one by one: that would take as long as to read all.
-            List<IOException> failed = new ArrayList<>();
-            node.pins().forEach(pin -> {
-                try {
-                    if (type.equals("all") || type.equals(type(pin))) {
-                        answer.add(pin.root(), type(pin), pin.name());
-                    }
-                    return true;
-                } catch (IOException e) {
-                    failed.add(e);
-                    return false;
-                }
-            });
-            if (!failed.isEmpty()) {
-                throw failed.getFirst();
-            }
-        }
-        answer.finish();
-    }
-
-    /// One by one if the client wants it so, else all at once.
-    private static final class Listing {
-        private final Call call;
-        private final boolean stream;
-        private final boolean names;
-        private final String filter;
-        private final Map<String, Ipld> all = new LinkedHashMap<>();
-
-        private Listing(Call call) throws HttpException {
-            this.call = call;
-            this.stream = call.options().flag("stream", false);
-            this.filter = call.options().text("name").orElse("");
-            this.names = call.options().flag("names", false) || !filter.isEmpty();
-        }
-
-        private void add(Cid cid, String type, String name) throws IOException {
-            if (!name.contains(filter)) {
-                return;
-            }
-            String shown = names ? name : "";
-            if (stream) {
-                call.emit("Cid", call.text(cid), "Type", type, "Name", shown);
-            } else {
-                all.put(call.text(cid), Json.of("Type", type, "Name", shown));
-            }
-        }
-
-        private void finish() throws IOException {
-            if (!stream) {
-                call.emit("Keys", new Ipld.Fields(all));
-            }
+            listing.only(roots(call));
         }
     }
 

@@ -3,115 +3,121 @@ package network.mycelium.ipfs.gateway.web;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.ResolvedPath;
-import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.unixfs.UnixFs;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
+import network.mycelium.ipfs.gateway.blocks.DeferredOutput;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.support.http.HttpException;
 
-/// One block as it is. It is never made another format of (IPIP-0524).
+/// One block as it is, never converted to another codec (IPIP-0524), or a tree as a tar archive.
 record BlockAnswer(Asked asked, ResolvedPath found) {
-    private static final long CBOR = 0x51;
+    static boolean isUnixFs(Cid cid) {
+        return cid.codec() == Multicodec.RAW.code() || cid.codec() == Multicodec.DAG_PB.code();
+    }
 
     /// What was asked for without a format, and is neither file nor directory.
     void give() throws IOException {
-        if (!found.within().isEmpty()) {
-            throw new HttpException(
-                    404, "%s is a part of a block; ask for %s?format=raw".formatted(path(), found.cid()));
+        requireWhole();
+        Format own = Stream.of(Format.DAG_JSON, Format.DAG_CBOR, Format.JSON, Format.CBOR)
+                .filter(format -> format.fits(found.cid()))
+                .findFirst()
+                .orElse(Format.RAW);
+        boolean hasPage = own == Format.DAG_JSON || own == Format.DAG_CBOR;
+        if (hasPage
+                && Format.acceptsHtml(asked.request())
+                && !asked.request().query().flag("download", false)) {
+            page(own);
+        } else {
+            send(own);
         }
-        Block block = asked.blocks().get(found.cid());
-        String type = Gateway.type(block);
-        Format format = type.equals(Format.RAW.type()) ? Format.RAW : Format.DAG_JSON;
-        send(block, type, format == Format.RAW ? "bin" : "dag", !type.endsWith("json"));
     }
 
     void give(Format format) throws IOException {
-        switch (format) {
-            case RAW -> {
-                whole();
-                send(asked.blocks().get(found.cid()), format.type(), "bin", true);
-            }
-            case DAG_JSON -> ofCodec(format, Multicodec.DAG_JSON.code());
-            case DAG_CBOR -> ofCodec(format, Multicodec.DAG_CBOR.code());
-            case CBOR -> ofCodec(format, CBOR);
-            case JSON -> json();
-            case IPNS_RECORD -> throw new HttpException(400, "Records are of names that change (/ipns), not of /ipfs");
-            case TAR -> tar();
-            default -> throw new IllegalStateException("%s is no single block".formatted(format));
-        }
-    }
-
-    private String path() {
-        return String.join("/", asked.names());
-    }
-
-    private void whole() throws HttpException {
-        if (!found.within().isEmpty()) {
-            throw new HttpException(404, "%s is a part of the block %s".formatted(path(), found.cid()));
-        }
-    }
-
-    private void ofCodec(Format format, long codec) throws IOException {
-        whole();
-        if (found.cid().codec() != codec) {
+        requireWhole();
+        Cid cid = found.cid();
+        if (format == Format.TAR) {
+            tar();
+        } else if (format.fits(cid)) {
+            send(format);
+        } else if (format == Format.JSON && isJsonFile(cid)) {
+            files().give(cid, cid, asked.name(), Optional.of(Format.JSON.type()));
+        } else {
             throw new HttpException(
                     406,
-                    "%s is no %s. Ask for its block by format=raw, and convert that yourself"
-                            .formatted(found.cid(), format.label()));
+                    "%s is not %s. Fetch its block with ?format=raw, and convert it yourself"
+                            .formatted(cid, format.label()));
         }
-        send(
-                asked.blocks().get(found.cid()),
-                format.type(),
-                format.label(),
-                !format.label().endsWith("json"));
     }
 
-    /// A file or a directory tree. The archive has one top-level entry, named like the end of the path.
+    private FileAnswer files() {
+        return new FileAnswer(asked, new UnixFsReader(asked.blocks()));
+    }
+
+    private boolean isJsonFile(Cid cid) throws IOException {
+        return isUnixFs(cid)
+                && files().reader().stat(cid).type() == UnixFs.Type.FILE
+                && MediaTypes.isJson(files().head(cid, Long.MAX_VALUE));
+    }
+
+    private void requireWhole() throws HttpException {
+        if (!found.within().isEmpty()) {
+            throw new HttpException(
+                    501,
+                    "%s is a part of a block, which a gateway does not serve; fetch /ipfs/%s"
+                            .formatted(String.join("/", found.within()), found.cid()));
+        }
+    }
+
+    private void page(Format format) throws IOException {
+        String url = asked.route().url();
+        if (!url.endsWith("/")) {
+            asked.request()
+                    .set("Location", url + "/" + Urls.query(asked.request()))
+                    .answer(301, 0);
+            return;
+        }
+        int size = asked.blocks().get(found.cid()).data().length;
+        if (!asked.isKnownPage("\"DagIndex-%s_CID-%s\"".formatted(DirectoryPage.VERSION, found.cid()))) {
+            asked.page(DirectoryPage.ofBlock(found.cid(), format, size));
+        }
+    }
+
+    /// The archive has one top-level entry, named like the end of the path.
     private void tar() throws IOException {
-        whole();
         Cid cid = found.cid();
-        if (cid.codec() != Multicodec.RAW.code() && cid.codec() != Multicodec.DAG_PB.code()) {
+        if (!isUnixFs(cid)) {
             throw new HttpException(406, "%s is neither a file nor a directory".formatted(cid));
         }
         var reading = new Reading(asked.blocks(), () -> {});
-        String name = asked.names().isEmpty() ? cid.toString() : asked.names().getLast();
-        // What is no file is told before the answer begins.
+        String name = asked.lastName().matches("\\.{0,2}") ? cid.toString() : asked.lastName();
         reading.stat(cid);
         asked.request().set("Content-Type", Format.TAR.type()).set("X-Content-Type-Options", "nosniff");
-        asked.disposition(true, asked.request().query().text("filename").or(() -> Optional.of(name + ".tar")));
+        asked.disposition(true, name + ".tar");
         if (!asked.isKnown("W/\"%s.x-tar\"".formatted(cid))) {
-            var out = new BufferedOutputStream(asked.request().answer(200, -1), 32 << 10);
+            var out = new BufferedOutputStream(
+                    new DeferredOutput(() -> asked.request().answer(200, -1)), 32 << 10);
             if (!asked.request().isHead()) {
                 reading.writeTar(cid, name, out);
-                out.flush();
             }
+            out.flush();
         }
     }
 
-    private void json() throws IOException {
-        Cid cid = found.cid();
-        var reader = new UnixFsReader(asked.blocks());
-        if (cid.codec() == Multicodec.RAW.code() || cid.codec() == Multicodec.DAG_PB.code()) {
-            UnixFsReader.Stat stat = reader.stat(cid);
-            if (stat.type() == UnixFs.Type.FILE) {
-                new FileAnswer(asked, reader).give(cid, stat.size(), asked.name(), Optional.of(Format.JSON.type()));
-                return;
-            }
-        }
-        ofCodec(Format.JSON, cid.codec() == Multicodec.DAG_JSON.code() ? cid.codec() : Multicodec.JSON.code());
-    }
-
-    /// @param suffix of its version and its name
-    private void send(Block block, String type, String suffix, boolean attachment) throws IOException {
+    private void send(Format format) throws IOException {
+        byte[] data = asked.blocks().get(found.cid()).data();
+        String suffix = format == Format.RAW ? "bin" : format.label().replace("dag-", "");
         asked.request().set("X-Content-Type-Options", "nosniff");
-        asked.disposition(
-                attachment, asked.request().query().text("filename").or(() -> Optional.of(block.cid() + "." + suffix)));
-        String tag = suffix.equals("bin") ? "raw" : suffix;
-        if (!asked.isKnown("\"%s.%s\"".formatted(block.cid(), tag))) {
-            asked.request().answer(200, type, block.data());
+        asked.disposition(!suffix.equals("json"), found.cid() + "." + suffix);
+        String tag = "\"%s.%s\"".formatted(found.cid(), format.label());
+        if (!asked.isKnown(tag)) {
+            Optional<ByteRange> part = asked.range(tag, data.length);
+            ByteRange range = part.orElse(new ByteRange(0, data.length));
+            asked.request().set("Content-Type", format.type());
+            asked.begin(part, data.length).write(data, (int) range.from(), (int) range.length());
         }
     }
 }

@@ -16,13 +16,14 @@ import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.core.car.CarWriter;
 import network.mycelium.ipfs.core.unixfs.UnixFs;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
+import network.mycelium.ipfs.gateway.blocks.DeferredOutput;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.support.http.HttpException;
 import network.mycelium.support.http.Query;
 
 /// Blocks for a client that checks them itself (ipfs/specs: trustless-gateway): those that prove where the path leads,
-/// then those of what is there. If a block is missing, the archive ends in the midst of a chunk.
+/// then those of what is there. If a block is missing after the status was sent, the connection is cut.
 record CarAnswer(Asked asked) {
     void give(Map<String, String> parameters) throws IOException {
         Query query = asked.request().query();
@@ -65,14 +66,14 @@ record CarAnswer(Asked asked) {
             way.add(cid);
             return source.get(cid);
         };
-        Cid end = asked.find(noting, block -> {}).cid();
+        Cid end = asked.find(asked.route().names(), noting, block -> {}).cid();
         way.remove(end);
         // A missing root has to be told before the answer begins.
         Block first = source.get(end);
         Optional<ByteRange> part = bytes.isPresent() ? part(first, bytes.get()) : Optional.empty();
         String tag = "W/\"%s.car.%s.%s.%s.%s\""
                 .formatted(
-                        asked.root(),
+                        asked.site().root(),
                         end,
                         scope.name().toLowerCase(Locale.ROOT),
                         bytes.orElse("").replace('*', '-').replace(':', '_'),
@@ -81,14 +82,15 @@ record CarAnswer(Asked asked) {
                 .set("Content-Type", "application/vnd.ipld.car; version=1; order=dfs; dups=" + (duplicates ? "y" : "n"))
                 .set("Accept-Ranges", "none")
                 .set("X-Content-Type-Options", "nosniff");
-        asked.disposition(true, asked.request().query().text("filename").or(() -> Optional.of(asked.root() + ".car")));
+        asked.disposition(true, asked.site().root() + ".car");
         if (asked.isKnown(tag)) {
             return;
         }
-        OutputStream to = asked.request().answer(200, -1);
+        var to = new DeferredOutput(() -> asked.request().answer(200, -1));
         if (!asked.request().isHead()) {
             write(new BufferedOutputStream(to, 32 << 10), way, end, scope, part, duplicates);
         }
+        to.finish();
     }
 
     /// @return empty if it is no file: then the range does not count

@@ -2,17 +2,17 @@ package network.mycelium.ipfs.gateway.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URLEncoder;
 import java.util.List;
 import java.util.OptionalLong;
 import network.mycelium.ipfs.core.ipld.DagPb.Link;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
 /// A directory for people: one page without scripts and without anything from elsewhere.
 final class DirectoryPage {
     /// Changes with what the page looks like, so that nobody is shown an old one.
-    static final String VERSION = "1";
+    static final String VERSION = "2";
 
     /// Nothing but its own style may be loaded, whatever names the entries have.
     static final String POLICY = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
@@ -33,15 +33,8 @@ final class DirectoryPage {
 
     /// @param path names of the directory from its root on
     /// @param isCut whether there are more entries
-    static byte[] of(Cid root, List<String> path, Cid directory, List<Link> entries, boolean isCut) {
-        var page = new StringBuilder(4_096);
-        String title = path.isEmpty() ? root.toString() : path.getLast();
-        page.append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">")
-                .append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>")
-                .append(escape(title))
-                .append("</title><style>")
-                .append(STYLE)
-                .append("</style></head><body>\n<h1>");
+    static byte[] of(String root, List<String> path, Cid directory, List<Link> entries, boolean isCut) {
+        StringBuilder page = begin(path.isEmpty() ? root : path.getLast()).append("Index of ");
         heading(page, root, path);
         page.append("</h1>\n<p><code>").append(directory).append("</code></p>\n<table>\n");
         if (!path.isEmpty()) {
@@ -58,9 +51,32 @@ final class DirectoryPage {
         return page.append("</body></html>\n").toString().getBytes(UTF_8);
     }
 
-    private static void heading(StringBuilder page, Cid root, List<String> path) {
+    /// A page that offers a block of structured data for download.
+    static byte[] ofBlock(Cid cid, Format format, int size) {
+        String body = """
+                %s</h1>
+                <p>A block of %s, %d bytes.</p>
+                <ul><li><a href="?format=%2$s">The block</a></li>
+                <li><a href="?format=car">A CAR with all that it links to</a></li></ul>
+                </body></html>
+                """.formatted(cid, format.label(), size);
+        return begin(cid.toString()).append(body).toString().getBytes(UTF_8);
+    }
+
+    /// Up to the text of the heading.
+    private static StringBuilder begin(String title) {
+        return new StringBuilder(4_096)
+                .append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">")
+                .append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>")
+                .append(escape(title))
+                .append("</title><style>")
+                .append(STYLE)
+                .append("</style></head><body>\n<h1>");
+    }
+
+    private static void heading(StringBuilder page, String root, List<String> path) {
         int up = path.size();
-        page.append("<a href=\"%s\">%s</a>".formatted(up == 0 ? "./" : "../".repeat(up), root));
+        page.append("<a href=\"%s\">%s</a>".formatted(up == 0 ? "./" : "../".repeat(up), escape(root)));
         for (String name : path) {
             up--;
             page.append(" / <a href=\"%s\">%s</a>".formatted(up == 0 ? "./" : "../".repeat(up), escape(name)));
@@ -71,11 +87,7 @@ final class DirectoryPage {
         String name = entry.name().orElse("");
         // With the dot a name such as "a:b" is no URL of its own.
         page.append("<tr><td><a href=\"./%s\">%s</a></td><td>%s</td></tr>\n"
-                .formatted(encode(name), escape(name), size(entry)));
-    }
-
-    static String encode(String name) {
-        return URLEncoder.encode(name, UTF_8).replace("+", "%20");
+                .formatted(NameBytes.toUrl(name), escape(name), size(entry)));
     }
 
     /// What the directory says: of a file in one block its content, else all blocks.
@@ -101,7 +113,7 @@ final class DirectoryPage {
 
     static String escape(String text) {
         var out = new StringBuilder(text.length() + 16);
-        text.codePoints().forEach(c -> {
+        NameBytes.display(text).codePoints().forEach(c -> {
             switch (c) {
                 case '&' -> out.append("&amp;");
                 case '<' -> out.append("&lt;");

@@ -2,59 +2,75 @@ package network.mycelium.ipfs.gateway.web;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.Optional;
 import network.mycelium.ipfs.core.unixfs.FileContent;
 import network.mycelium.ipfs.core.unixfs.FileContent.Part;
 import network.mycelium.ipfs.core.unixfs.UnixFsReader;
+import network.mycelium.ipfs.gateway.blocks.DeferredOutput;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.http.HttpException;
 
 /// A file, or a part of it, for a browser.
 record FileAnswer(Asked asked, UnixFsReader reader) {
-    /// @param size of the whole file
+    /// @param version for the Etag: the file, or the directory whose index it is
     /// @param name by which its type is found
     /// @param type if it is known
-    void give(Cid file, long size, String name, Optional<String> type) throws IOException {
-        String tag = "\"%s\"".formatted(file);
+    void give(Cid file, Cid version, String name, Optional<String> type) throws IOException {
+        long size = reader.stat(file).size();
+        String tag = "\"%s\"".formatted(version);
         if (asked.isKnown(tag)) {
             return;
         }
-        var request = asked.request();
-        boolean download = request.query().flag("download", false);
-        Optional<String> wantedName = request.query().text("filename");
-        if (download || wantedName.isPresent()) {
-            asked.disposition(download, wantedName.or(() -> Optional.of(name).filter(text -> !text.isEmpty())));
-        }
-        request.set("Accept-Ranges", "bytes");
-        boolean isSame = request.header("If-Range").map(tag::equals).orElse(true);
-        Optional<String> header = request.header("Range").filter(text -> isSame);
-        Optional<ByteRange> part = header.isPresent() ? ByteRange.ofHeader(header.get(), size) : Optional.empty();
-        request.set("Content-Type", type.isPresent() ? type.get() : type(file, name));
-        if (part.isPresent()) {
-            ByteRange range = part.get();
-            request.set("Content-Range", "bytes %d-%d/%d".formatted(range.from(), range.to() - 1, size));
-        }
-        ByteRange range = part.orElse(new ByteRange(0, size));
-        int status = part.isPresent() ? 206 : 200;
-        if (request.isHead()) {
-            request.answer(status, range.length());
-            return;
-        }
-        // The first block is read before the answer begins, so that its lack can be told.
-        FileContent content = reader.open(file, range.from(), range.to());
-        Optional<Part> next = content.next();
-        OutputStream out = request.answer(status, range.length());
-        for (; next.isPresent(); next = content.next()) {
-            next.get().writeTo(out);
-        }
+        asked.offer(false, name);
+        Optional<ByteRange> part = asked.range(tag, size);
+        asked.request().set("Content-Type", type.isPresent() ? type.get() : type(file, name, part));
+        send(file, part.orElse(new ByteRange(0, size)), () -> asked.begin(part, size));
     }
 
-    private String type(Cid file, String name) throws IOException {
+    /// A site's own error page.
+    void giveAsError(int status, Cid file, String name) throws IOException {
+        long size = reader.stat(file).size();
+        asked.allowCaching();
+        asked.request().set("Etag", "\"%s\"".formatted(file)).set("Content-Type", type(file, name, Optional.empty()));
+        send(file, new ByteRange(0, size), () -> asked.request().answer(status, size));
+    }
+
+    private void send(Cid file, ByteRange range, DeferredOutput.Start start) throws IOException {
+        var out = new DeferredOutput(start);
+        if (!asked.request().isHead()) {
+            reader.read(file, range.from(), range.to(), out);
+        }
+        out.finish();
+    }
+
+    private String type(Cid file, String name, Optional<ByteRange> part) throws IOException {
         if (MediaTypes.isKnown(name)) {
             return MediaTypes.of(name, new byte[0]);
         }
+        try {
+            return MediaTypes.of(
+                    name,
+                    head(
+                            file,
+                            part.map(ByteRange::to)
+                                    .filter(to -> part.get().from() == 0)
+                                    .orElse(Long.MAX_VALUE)));
+        } catch (HttpException e) {
+            // A later range does not need the file's first block.
+            if (e.status() == 410 || part.filter(range -> range.from() > 0).isEmpty()) {
+                throw e;
+            }
+            return MediaTypes.UNKNOWN;
+        }
+    }
+
+    /// The first bytes, for sniffing. Beyond the first leaf, only those before `needed` are read.
+    byte[] head(Cid file, long needed) throws IOException {
         var head = new ByteArrayOutputStream();
-        reader.read(file, 0, MediaTypes.HEAD, head);
-        return MediaTypes.of(name, head.toByteArray());
+        FileContent content = reader.open(file, 0, MediaTypes.HEAD);
+        for (Optional<Part> next; head.size() < needed && (next = content.next()).isPresent(); ) {
+            next.get().writeTo(head);
+        }
+        return head.toByteArray();
     }
 }

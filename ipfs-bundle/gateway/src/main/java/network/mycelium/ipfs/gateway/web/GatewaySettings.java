@@ -10,7 +10,8 @@ import network.mycelium.libp2p.multiformats.Multihash;
 /// @param memory bytes for small blocks that many ask for
 /// @param entries of a directory that its page shows at most
 /// @param refused hashes of blocks that are given to nobody, also as a part of something else
-public record GatewaySettings(Duration patience, long memory, int entries, Set<Multihash> refused) {
+/// @param sites the host names of web sites
+public record GatewaySettings(Duration patience, long memory, int entries, Set<Multihash> refused, SiteSettings sites) {
     public static final GatewaySettings DEFAULT =
             new GatewaySettings(Duration.ofSeconds(30), 8 << 20, 10_000, Set.of());
 
@@ -21,5 +22,10 @@ public record GatewaySettings(Duration patience, long memory, int entries, Set<M
                     "Invalid gateway settings: timeout %s, cache of %d bytes, %d directory entries"
                             .formatted(patience, memory, entries));
         }
+    }
+
+    /// For a path gateway alone.
+    public GatewaySettings(Duration patience, long memory, int entries, Set<Multihash> refused) {
+        this(patience, memory, entries, refused, SiteSettings.NONE);
     }
 }

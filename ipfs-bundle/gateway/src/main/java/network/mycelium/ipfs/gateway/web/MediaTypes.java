@@ -1,6 +1,6 @@
 package network.mycelium.ipfs.gateway.web;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -9,14 +9,25 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What a file is: by its name, else by how it begins.
 final class MediaTypes {
     /// Bytes that are looked at.
-    static final int HEAD = 512;
+    static final int HEAD = 3_072;
 
-    private static final String UNKNOWN = "application/octet-stream";
+    static final String UNKNOWN = "application/octet-stream";
     private static final String TEXT = "text/plain; charset=utf-8";
+
+    /// What may precede the root element of XML or HTML: a declaration, comments and a DOCTYPE.
+    private static final Pattern PROLOG =
+            Pattern.compile("(?s)\\s*+(?:<\\?.*?\\?>|<!--.*?-->|<!doctype[^>\\[]*+(?:\\[.*?])?\\s*+>)");
+    /// One token of JSON; a string or a word may be cut at the end.
+    private static final Pattern JSON_TOKEN =
+            Pattern.compile("\\s*+(?:[\\[\\]{}:,]|\"(?:[^\"\\\\\\n]++|\\\\.)*+(?:\"|\\\\?\\z)"
+                    + "|-?[0-9][0-9.eE+-]*+|true|false|null|[a-z-]{1,4}\\z|\\z)");
 
     private static final Map<String, String> BY_NAME = new HashMap<>();
 
@@ -29,6 +40,7 @@ final class MediaTypes {
         names(TEXT, "txt text log conf ini toml yaml yml sh c h cc cpp java go rs py rb ts tsx jsx sql");
         names("application/json", "json map webmanifest");
         names("application/xml", "xml xsd");
+        names("application/xhtml+xml", "xhtml xht");
         names("application/atom+xml", "atom");
         names("application/rss+xml", "rss");
         names("application/pdf", "pdf");
@@ -124,11 +136,44 @@ final class MediaTypes {
         if (!isText(head)) {
             return UNKNOWN;
         }
-        String begin = new String(head, US_ASCII).stripLeading().toLowerCase(Locale.ROOT);
-        if (begin.startsWith("<!doctype html") || begin.startsWith("<html")) {
-            return "text/html; charset=utf-8";
+        String text = new String(head, UTF_8)
+                .replaceFirst("^\ufeff", "")
+                .stripLeading()
+                .toLowerCase(Locale.ROOT);
+        Matcher prolog = PROLOG.matcher(text);
+        int at = 0;
+        while (prolog.region(at, text.length()).lookingAt()) {
+            at = prolog.end();
         }
-        return begin.startsWith("<svg") ? "image/svg+xml" : TEXT;
+        String root = text.substring(at).stripLeading();
+        if (root.startsWith("<svg")) {
+            return BY_NAME.get("svg");
+        }
+        if (text.startsWith("<?xml")) {
+            return BY_NAME.get(root.startsWith("<html") ? "xhtml" : "xml");
+        }
+        if (text.startsWith("<!doctype html")
+                || Stream.of("<html", "<head>", "<body").anyMatch(root::startsWith)) {
+            return BY_NAME.get("html");
+        }
+        return (text.startsWith("{") || text.startsWith("[")) && isJson(head) ? BY_NAME.get("json") : TEXT;
+    }
+
+    /// Whether the first bytes of a file are tokens of JSON.
+    static boolean isJson(byte[] head) {
+        String text = new String(head, UTF_8);
+        Matcher token = JSON_TOKEN.matcher(text);
+        int at = 0;
+        while (at < text.length() && token.region(at, text.length()).lookingAt()) {
+            // Only a head that is cut may end inside a word.
+            boolean isCut =
+                    token.end() == text.length() && token.group().strip().matches("(?!true|null)[a-z-]{1,4}");
+            if (isCut && head.length < HEAD) {
+                return false;
+            }
+            at = token.end();
+        }
+        return at == text.length() && !text.isBlank();
     }
 
     private static boolean isText(byte[] head) {

@@ -8,23 +8,40 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mycelium.ipfs.content.AddOptions;
+import network.mycelium.ipfs.content.Names;
+import network.mycelium.ipfs.content.Reading;
+import network.mycelium.ipfs.content.Symlinks;
+import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
 import network.mycelium.ipfs.gateway.TestContent;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The genuine `ipfs`, by its option `--api`. It is taken from `-Dipfs.program=PATH`, else from the PATH.
+/// The genuine `ipfs`, by its option `--api`. It is taken from `-Dipfs.program=PATH`, else from the PATH;
+/// `-Ppeers` installs it.
+@Tag("slow")
 class KuboCommandLineTest {
     @TempDir
     Path folder;
@@ -39,10 +56,18 @@ class KuboCommandLineTest {
         }
     }
 
-    private static Optional<String> program() {
+    private static Optional<String> program() throws IOException {
         String given = System.getProperty("ipfs.program", "");
         if (!given.isEmpty()) {
             return Optional.of(given);
+        }
+        if (Boolean.getBoolean("peers")) {
+            Process installer = new ProcessBuilder("../../scripts/kubo", "../../itests/target/peers/kubo")
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(installer.getInputStream().readAllBytes(), UTF_8);
+            assertThat(installer.onExit().join().exitValue()).as(output).isZero();
+            return Optional.of(output.lines().toList().getLast());
         }
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                 .map(path -> Path.of(path, "ipfs"))
@@ -80,6 +105,19 @@ class KuboCommandLineTest {
                 "--api",
                 "/ip4/127.0.0.1/tcp/" + access.api().orElseThrow().getPort()));
         command.addAll(List.of(arguments));
+        return run(input, command);
+    }
+
+    /// Kubo with a repository of its own and without a network, for comparison.
+    private String kubo(String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(program, "--offline"));
+        command.addAll(List.of(arguments));
+        Result result = run(new byte[0], command);
+        assertThat(result.status()).as("%s: %s", command, result.errors()).isZero();
+        return result.text();
+    }
+
+    private Result run(byte[] input, List<String> command) throws Exception {
         Path out = Files.createTempFile(folder, "out", "");
         Path errors = Files.createTempFile(folder, "err", "");
         Path in = Files.write(Files.createTempFile(folder, "in", ""), input);
@@ -185,6 +223,107 @@ class KuboCommandLineTest {
     }
 
     @Test
+    void each_option_that_kubo_lists_is_honoured_or_refused() throws Exception {
+        Map<String, Set<String>> kubos = new HashMap<>();
+        for (String line : kubo("commands", "--flags").lines().toList()) {
+            String path =
+                    line.replaceFirst(" --.*", "").replaceFirst("^ipfs ?", "").replace(' ', '/');
+            Set<String> options = kubos.computeIfAbsent(path, any -> new HashSet<>());
+            if (line.contains(" --")) {
+                options.add(Arrays.stream(line.split(" / "))
+                        .map(form -> form.replaceFirst(".* -+", ""))
+                        .collect(Collectors.joining("|")));
+            }
+        }
+        // Names of older releases.
+        kubos.get("dag/put").remove("input-codec");
+        kubos.get("dag/put").addAll(List.of("input-codec|input-enc", "format"));
+        // Inherited from refs, with defaults.
+        kubos.get("refs/local").addAll(List.of("format", "max-depth"));
+        var node = new RpcNode(
+                content.content, content.store, content.store.pins(), content.host, Names.NONE, "", Duration.ZERO);
+        for (Endpoint ours : new Rpc(node, RpcAccess.LOCAL, MfsTarget.NONE, List.of()).endpoints()) {
+            assertThat(Stream.concat(ours.options().stream(), ours.unsupported().stream()))
+                    .as(ours.path())
+                    .containsExactlyInAnyOrderElementsOf(kubos.get(ours.path()));
+        }
+    }
+
+    @Test
+    void options_give_what_they_give_in_kubo() throws Exception {
+        String script = """
+                mkdir -p tree/empty tree/hollow/inner tree/sticky; cd tree; seq 3000 > numbers; ln -s /outside link
+                echo a > "$(printf 'caf\\351')"; echo b > "$(printf 'caf\\350')"; echo c > sticky/setuid
+                chmod 4755 sticky/setuid; chmod 1777 sticky
+                """;
+        assertThat(run(new byte[0], List.of("sh", "-ec", script)).status()).isZero();
+        kubo("init", "--profile=test", "--empty-repo");
+        kubo("config", "profile", "apply", "unixfs-v1-2025");
+        String root = "";
+        for (String options : List.of(
+                "--empty-dirs=false",
+                "--hash=blake3 --chunker=size-100 --max-file-links=7",
+                "--hash=blake2b-256 -w",
+                "--mode=420 --mtime=5 --mtime-nsecs=6 --raw-leaves=false",
+                "--preserve-mode --preserve-mtime --raw-leaves=false")) {
+            String[] words = ("add -rQ tree " + options).split(" ");
+            root = ipfs(words);
+            assertThat(root).as(options).isEqualTo(kubo(words));
+        }
+        for (String command : List.of(
+                "ls --long " + root,
+                "ls --long " + root + "/sticky",
+                "refs -r -u " + root,
+                "pin ls -t indirect",
+                "pin ls --cid-base base36")) {
+            assertThat(ipfs(command.split(" ")).lines())
+                    .as(command)
+                    .containsExactlyInAnyOrderElementsOf(
+                            kubo(command.split(" ")).lines().toList());
+        }
+
+        // The node's own commands keep the bytes of names, too.
+        String plain = kubo("add", "-rQ", "tree");
+        Cid own =
+                content.content.add(folder.resolve("tree"), AddOptions.DEFAULT).cid();
+        assertThat(own).hasToString(plain);
+        try (Reading reading = content.content.read(Duration.ZERO)) {
+            reading.writeTo(own, folder.resolve("written"), Symlinks.ALL, bytes -> {});
+        }
+        ipfs("get", plain, "-o", "copy");
+        assertThat(List.of(kubo("add", "-rQ", "copy"), kubo("add", "-rQ", "written")))
+                .containsOnly(plain);
+    }
+
+    @Test
+    void pins_and_garbage_are_handled_as_in_kubo() throws Exception {
+        String file = run(new byte[3_000_000], "add", "-Q", "--pin=false").text();
+        ipfs("pin", "add", "-r=false", file);
+        ipfs("pin", "add", "--progress", file);
+        assertThat(run(new byte[0], "pin", "rm", "-r=false", file).errors()).contains("pinned recursively");
+        assertThat(ipfs("repo", "gc")).isEmpty();
+        List<String> blocks = ipfs("refs", "local").lines().toList();
+        ipfs("pin", "rm", file);
+        assertThat(ipfs("repo", "gc", "-q").lines()).hasSize(3).containsExactlyInAnyOrderElementsOf(blocks);
+        assertThat(ipfs("id", "--peerid-base=base36", "-f=<id>")).startsWith("k51");
+    }
+
+    @Test
+    void an_error_in_mid_stream_fails_the_command() throws Exception {
+        Cid missing = Block.of(Multicodec.RAW, new byte[1]).cid();
+        Cid root = content.directory(Map.of("a", content.file(new byte[500_000]), "b", new Entry(missing, 1, 1)))
+                .cid();
+        assertThat(run(new byte[0], "--offline", "get", root.toString()).status())
+                .isEqualTo(1);
+        assertThat(run(new byte[0], "--offline", "dag", "export", root.toString())
+                        .status())
+                .isEqualTo(1);
+        Result refs = run(new byte[0], "--offline", "refs", root.toString());
+        assertThat(refs.status()).isEqualTo(1);
+        assertThat(refs.errors()).contains(missing + " is not on this node");
+    }
+
+    @Test
     void the_node_tells_who_it_is_and_what_went_wrong() throws Exception {
         assertThat(ipfs("id")).contains(content.host.id().toString(), "mycelium");
         assertThat(ipfs("version")).startsWith("ipfs version ");
@@ -198,6 +337,6 @@ class KuboCommandLineTest {
         // Also while much more is to be sent.
         assertThat(run(new byte[20_000_000], "add", "--trickle").errors())
                 .contains("does not offer the option trickle");
-        assertThat(run(new byte[0], "files", "ls").errors()).contains("not found");
+        assertThat(run(new byte[0], "p2p", "ls").errors()).contains("not found");
     }
 }

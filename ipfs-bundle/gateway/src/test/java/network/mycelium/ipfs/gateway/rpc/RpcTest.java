@@ -2,9 +2,9 @@ package network.mycelium.ipfs.gateway.rpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,16 +12,21 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.ipld.DagCbor;
 import network.mycelium.ipfs.core.ipld.Ipld;
+import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
 import network.mycelium.ipfs.gateway.TestContent;
+import network.mycelium.ipfs.gateway.TestDns;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.libp2p.multiformats.Multihash;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,14 +38,27 @@ class RpcTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private TestContent content;
+    private TestDns dns;
     private HttpAccess access;
 
     @BeforeEach
     void start() throws IOException {
         content = new TestContent(folder);
-        Optional<InetSocketAddress> any = HttpSettings.address("127.0.0.1:0");
+        dns = new TestDns();
+        start(RpcAccess.LOCAL);
+    }
+
+    private void start(RpcAccess who) throws IOException {
+        HttpSettings usual = HttpSettings.DEFAULT;
         access = new HttpAccess(
-                HttpSettings.DEFAULT.at(Optional.empty(), any),
+                new HttpSettings(
+                        Optional.empty(),
+                        HttpSettings.address("127.0.0.1:0"),
+                        usual.limits(),
+                        usual.content(),
+                        usual.agent(),
+                        who,
+                        List.of(dns.address())),
                 content.content,
                 content.store,
                 content.store.pins(),
@@ -51,6 +69,7 @@ class RpcTest {
     @AfterEach
     void stop() throws IOException {
         access.close();
+        dns.close();
         content.close();
         client.close();
     }
@@ -145,12 +164,79 @@ class RpcTest {
     }
 
     @Test
-    void what_cannot_be_a_file_is_refused_and_an_error_amid_values_is_one_of_them() throws Exception {
+    void what_cannot_be_a_file_is_refused_and_an_error_amid_values_cuts_the_connection() throws Exception {
         assertThat(add("", "../x", "one").statusCode()).isEqualTo(400);
         assertThat(add("trickle=true", "x", "one").statusCode()).isEqualTo(400);
         assertThat(add("cid-version=7", "x", "one").statusCode()).isEqualTo(400);
-        HttpResponse<String> twice = add("wrap-with-directory=true", "x", "one", "x", "two");
-        assertThat(twice.statusCode()).isEqualTo(200);
-        assertThat(twice.body().lines().toList().getLast()).contains("\"Type\":\"error\"");
+        assertThatThrownBy(() -> add("wrap-with-directory=true", "x", "one", "x", "two"))
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void an_error_in_the_first_bytes_has_a_status() throws Exception {
+        Cid missing = Block.of(Multicodec.RAW, "missing".getBytes(UTF_8)).cid();
+        Cid root = content.directory(Map.of("a", new Entry(missing, 7, 7))).cid();
+        for (String command : List.of("get", "dag/export")) {
+            HttpResponse<String> failed = post(command + "?offline=true&arg=" + root);
+            assertThat(failed.statusCode()).isEqualTo(500);
+            assertThat(failed.body()).contains(missing + " is not on this node");
+        }
+    }
+
+    @Test
+    void options_have_aliases_and_any_case_and_unknown_ones_are_refused() throws Exception {
+        assertThat(add("trickle=False&w=True", "x", "one").body().lines()).hasSize(2);
+        assertThat(add("t=TRUE", "x", "one").body()).contains("does not offer the option trickle of add");
+        assertThat(post("id?colour=red").body()).contains("does not offer the option colour of id");
+        assertThat(post("id?encoding=xml").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void an_unknown_hash_function_is_named_at_once() throws Exception {
+        assertThat(post("block/get?arg=" + Cid.of(Multicodec.RAW, new Multihash(0x1012, new byte[32])))
+                        .body())
+                .contains("does not support its hash function 0x1012");
+    }
+
+    @Test
+    void paths_may_begin_with_a_domain() throws Exception {
+        Cid root = content.directory(Map.of("a", content.file("hello"))).cid();
+        dns.set("one.test", "dnslink=/ipns/two.test");
+        dns.set("two.test", "dnslink=/ipfs/" + root);
+        assertThat(post("cat?arg=/ipns/one.test/a").body()).isEqualTo("hello");
+        assertThat(post("resolve?arg=/ipns/one.test/a&r=false").body()).contains("/ipns/two.test/a");
+        assertThat(post("resolve?arg=/ipns/one.test/Data").body()).contains("There is no 'Data'");
+        assertThat(post("dag/get?arg=/ipns/one.test/Links/0/Name").body()).isEqualTo("\"a\"");
+    }
+
+    @Test
+    void a_token_and_origins_decide_who_may_call() throws Exception {
+        String token = "0123456789abcdef";
+        String page = "https://app.test";
+        access.close();
+        start(new RpcAccess(Optional.of(token), List.of(page)));
+        assertThat(post("id").statusCode()).isEqualTo(401);
+        assertThat(post("id", "Authorization", "Bearer " + token + "0").statusCode())
+                .isEqualTo(401);
+        assertThat(post("id", "Authorization", "Basic %%").statusCode()).isEqualTo(401);
+        assertThat(post("id", "Origin", page).statusCode()).isEqualTo(401);
+        String login = Base64.getEncoder().encodeToString(("any:" + token).getBytes(UTF_8));
+        assertThat(post("id", "Authorization", "Basic " + login).statusCode()).isEqualTo(200);
+        HttpResponse<String> allowed = post("id", "Authorization", "Bearer " + token, "Origin", page);
+        assertThat(allowed.statusCode()).isEqualTo(200);
+        assertThat(allowed.headers().firstValue("Access-Control-Allow-Origin")).contains(page);
+        assertThat(ask("OPTIONS", "id", "", "Origin", page)
+                        .headers()
+                        .firstValue("Access-Control-Allow-Headers")
+                        .orElseThrow())
+                .contains("Authorization");
+        assertThat(post("id", "Authorization", "Bearer " + token, "Origin", page + ".other.test")
+                        .statusCode())
+                .isEqualTo(403);
+
+        assertThatThrownBy(() -> new RpcAccess(Optional.of(""), List.of())).hasMessageContaining("at least 16");
+        assertThatThrownBy(() -> new RpcAccess(Optional.empty(), List.of("*"))).hasMessageContaining("needs a token");
+        assertThatThrownBy(() -> new RpcAccess(Optional.empty(), List.of(page + "/")))
+                .hasMessageContaining("Invalid origin");
     }
 }

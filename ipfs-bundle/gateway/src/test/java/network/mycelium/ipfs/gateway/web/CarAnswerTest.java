@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.core.car.CarReader;
@@ -61,7 +62,10 @@ class CarAnswerTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 TestContent.LIMITS,
                 new Gateway(
-                        content.store, content.exchange, new GatewaySettings(Duration.ZERO, 1 << 20, 100, Set.of())));
+                        content.store,
+                        content.exchange,
+                        Names.NONE,
+                        new GatewaySettings(Duration.ZERO, 1 << 20, 100, Set.of())));
     }
 
     @AfterEach
@@ -189,7 +193,9 @@ class CarAnswerTest {
     void an_archive_that_lacks_a_block_is_cut_off() throws Exception {
         Cid missing = Block.of(Multicodec.RAW, new byte[] {1, 2, 3}).cid();
         var node = new DagPb(
-                List.of(DagPb.Link.of(content.file("here").cid(), "a", 4), DagPb.Link.of(missing, "b", 3)),
+                List.of(
+                        DagPb.Link.of(content.file(new byte[100_000]).cid(), "a", 100_000),
+                        DagPb.Link.of(missing, "b", 3)),
                 Optional.empty());
         Cid root = content.put(Block.of(Multicodec.DAG_PB, node.encode()));
         assertThatThrownBy(() -> get("/ipfs/" + root + "?format=car", "*/*")).isInstanceOf(IOException.class);

@@ -14,12 +14,20 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.ipld.DagCbor;
+import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Ipld;
+import network.mycelium.ipfs.core.ipld.NameBytes;
+import network.mycelium.ipfs.core.unixfs.DirectoryBuilder;
+import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.core.unixfs.Profile;
 import network.mycelium.ipfs.gateway.TestContent;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -58,7 +66,7 @@ class GatewayTest {
                 "gateway",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 TestContent.LIMITS,
-                new Gateway(content.store, content.exchange, settings));
+                new Gateway(content.store, content.exchange, Names.NONE, settings));
     }
 
     @AfterEach
@@ -158,7 +166,7 @@ class GatewayTest {
                 .cid();
         HttpResponse<byte[]> moved = get("/ipfs/" + root + "?x=1");
         assertThat(moved.statusCode()).isEqualTo(301);
-        assertThat(header(moved, "Location")).isEqualTo("./" + root + "/?x=1");
+        assertThat(header(moved, "Location")).isEqualTo("/ipfs/" + root + "/?x=1");
 
         String page = new String(get("/ipfs/" + root + "/").body(), UTF_8);
         assertThat(page)
@@ -195,7 +203,7 @@ class GatewayTest {
                 .isEqualTo(412);
         assertThat(get("/ipfs/" + root + "?format=nonsense").statusCode()).isEqualTo(400);
         assertThat(get("/ipfs/" + root + "?format=dag-json").statusCode()).isEqualTo(406);
-        assertThat(get("/ipns/example.org").statusCode()).isEqualTo(501);
+        assertThat(get("/ipns/example.org").statusCode()).isEqualTo(403);
         assertThat(get("/").statusCode()).isEqualTo(404);
         assertThat(get("/ipfs/" + root, "Service-Worker", "script").statusCode())
                 .isEqualTo(400);
@@ -224,6 +232,96 @@ class GatewayTest {
         HttpResponse<byte[]> late = get("/ipfs/" + MISSING);
         assertThat(late.statusCode()).isEqualTo(504);
         assertThat(header(late, "Retry-After")).isNotEmpty();
+    }
+
+    @Test
+    void json_among_other_accepted_types_does_not_change_what_a_file_is() throws Exception {
+        String axios = "application/json, text/plain, */*";
+        Cid root = content.directory(Map.of("a.png", content.file("x"), "data", content.file("{\"a\": [1, null]}")))
+                .cid();
+        assertThat(header(get("/ipfs/" + root + "/a.png", "Accept", axios), "Content-Type"))
+                .isEqualTo("image/png");
+        assertThat(get("/ipfs/" + root + "/", "Accept", axios).statusCode()).isEqualTo(200);
+        assertThat(get("/ipfs/" + root + "/a.png", "Accept", "application/json").statusCode())
+                .isEqualTo(406);
+        assertThat(header(get("/ipfs/" + root + "/data?format=json"), "Content-Type"))
+                .isEqualTo("application/json");
+        assertThat(header(
+                        get("/ipfs/" + root, "Accept", "application/x-tar;q=0.1, application/vnd.ipld.raw"),
+                        "Content-Type"))
+                .isEqualTo("application/vnd.ipld.raw");
+    }
+
+    @Test
+    void types_are_sniffed() {
+        Map.of(
+                        "<?xml version=\"1.0\"?>\n<!-- c -->\n<!DOCTYPE svg PUBLIC \"x\">\n<svg/>", "image/svg+xml",
+                        "<?xml version=\"1.0\"?><feed/>", "application/xml",
+                        "<!DOCTYPE html><p>", "text/html; charset=utf-8",
+                        " {\"a\\\"\": [-1.5e3, true]}\n", "application/json",
+                        "[section]", "text/plain; charset=utf-8")
+                .forEach((text, type) -> assertThat(MediaTypes.of("", text.getBytes(UTF_8)))
+                        .as(text)
+                        .isEqualTo(type));
+        byte[] cut = Arrays.copyOf(("[\"" + "\\n".repeat(2_000)).getBytes(UTF_8), MediaTypes.HEAD);
+        assertThat(MediaTypes.of("", cut)).isEqualTo("application/json");
+        assertThat(MediaTypes.of("a.xhtml", new byte[0])).isEqualTo("application/xhtml+xml");
+    }
+
+    @Test
+    void paths_are_resolved_and_names_are_bytes() throws Exception {
+        Cid root = content.directory(
+                        Map.of("sub", content.directory(Map.of(NameBytes.fromUrl("caf%E9"), content.file("x")))))
+                .cid();
+        assertThat(get("/ipfs/" + root + "/sub/../sub/caf%E9").body())
+                .asString()
+                .isEqualTo("x");
+        assertThat(get("/ipfs/" + root + "/sub/caf%E8").statusCode()).isEqualTo(404);
+        assertThat(get("/ipfs/" + root + "/sub/").body()).asString().contains("href=\"./caf%E9\"");
+        assertThat(get("/ipfs/" + root + "/Data").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void structured_blocks_have_names_ranges_and_a_page() throws Exception {
+        byte[] value = DagCbor.encode(new Ipld.Fields(Map.of("a", new Ipld.Int(1))));
+        Cid cid = content.put(Block.of(Multicodec.DAG_CBOR, value));
+        HttpResponse<byte[]> cbor = get("/ipfs/" + cid + "?format=cbor");
+        assertThat(header(cbor, "Content-Disposition")).isEqualTo("attachment; filename=\"%s.cbor\"".formatted(cid));
+        assertThat(header(cbor, "Access-Control-Expose-Headers")).contains("Content-Range", "X-Ipfs-Roots");
+        HttpResponse<byte[]> part = get("/ipfs/" + cid + "?format=raw", "Range", "bytes=1-2");
+        assertThat(part.statusCode()).isEqualTo(206);
+        assertThat(part.body()).isEqualTo(Arrays.copyOfRange(value, 1, 3));
+        assertThat(get("/ipfs/" + cid + "/", "Accept", "text/html").body())
+                .asString()
+                .contains("?format=dag-cbor");
+        assertThat(get("/ipfs/" + cid + "/a").statusCode()).isEqualTo(501);
+    }
+
+    private Entry withAnyNames(Map<String, Entry> entries) throws IOException {
+        List<DagPb.Link> links = new TreeMap<>(entries)
+                .entrySet().stream()
+                        .map(entry -> DagPb.Link.of(entry.getValue().cid(), entry.getKey(), 1))
+                        .toList();
+        return new Entry(
+                content.put(Block.of(Multicodec.DAG_PB, new DagPb(links, Optional.of(new byte[] {8, 1})).encode())),
+                0,
+                1);
+    }
+
+    @Test
+    void an_archive_resolves_names_inside_its_root_and_an_early_error_has_a_status() throws Exception {
+        Entry up = withAnyNames(Map.of("../file", content.file("x")));
+        Cid inside = withAnyNames(Map.of("sub", up)).cid();
+        assertThat(get("/ipfs/" + inside + "?format=tar").body()).asString().contains(inside + "/file\0");
+        HttpResponse<byte[]> outside = get("/ipfs/" + up.cid() + "?format=tar");
+        assertThat(outside.statusCode()).isEqualTo(500);
+        assertThat(outside.body()).asString().contains("invalid file name");
+        Entry link = DirectoryBuilder.symlink("/etc", Profile.V1_2025, content::put);
+        Cid through =
+                withAnyNames(Map.of("a", link, "a/file", content.file("x"))).cid();
+        assertThat(get("/ipfs/" + through + "?format=tar").statusCode()).isEqualTo(500);
+        Cid incomplete = withAnyNames(Map.of("a", new Entry(MISSING, 1, 1))).cid();
+        assertThat(get("/ipfs/" + incomplete + "?format=tar").statusCode()).isEqualTo(404);
     }
 
     @Test

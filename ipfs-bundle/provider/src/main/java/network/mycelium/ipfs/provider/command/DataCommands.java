@@ -182,7 +182,7 @@ public final class DataCommands implements CommandGroup {
 
     private Object get(ContentPath path) throws IOException {
         try (Reading reading = node.content().read(node.patience())) {
-            Ipld value = reading.value(reading.resolve(path));
+            Ipld value = reading.value(reading.resolveValue(path));
             return new Shown(new String(DagJson.encode(value), StandardCharsets.UTF_8), plain(value));
         }
     }

@@ -27,11 +27,13 @@ import network.mycelium.ipfs.content.Item;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.content.Stat;
 import network.mycelium.ipfs.content.Symlinks;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.ipfs.core.unixfs.Chunking;
 import network.mycelium.ipfs.core.unixfs.DirectoryBuilder;
 import network.mycelium.ipfs.core.unixfs.Entry;
 import network.mycelium.ipfs.core.unixfs.Metadata;
 import network.mycelium.ipfs.core.unixfs.Profile;
+import network.mycelium.ipfs.exchange.Partner;
 import network.mycelium.ipfs.provider.IpfsNode;
 import network.mycelium.ipfs.provider.Replicas;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -41,6 +43,7 @@ import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
+import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.tar.TarException;
@@ -56,7 +59,7 @@ public final class FileCommands implements CommandGroup {
     /// The limit of `cat --json`, which cannot stream.
     private static final int MAX_TEXT = 1 << 20;
 
-    /// The timeout of `--confirm`.
+    /// How long `--confirm` waits while no block is sent.
     private static final Duration CONFIRMATION = Duration.ofMinutes(2);
 
     private final IpfsNode node;
@@ -150,7 +153,7 @@ public final class FileCommands implements CommandGroup {
             throw new UsageException("Options --class and --confirm require a network and a pin."
                     + " They cannot be combined with --no-pin or --only-hash.");
         }
-        List<Cid> roots = new ArrayList<>();
+        List<Entry> roots = new ArrayList<>();
         Table table = Table.of("cid", "bytes", "file");
         try (Adding adding = node.content().add(options, progress)) {
             DirectoryBuilder wrap = adding.directory(Metadata.NONE);
@@ -162,19 +165,26 @@ public final class FileCommands implements CommandGroup {
                     wrap.add(file.getFileName().toString(), entry);
                 } else {
                     adding.keep(entry);
-                    roots.add(entry.cid());
+                    roots.add(entry);
                 }
             }
             if (a.has("--wrap")) {
                 Entry all = wrap.finish();
                 adding.keep(all);
-                roots.add(all.cid());
+                roots.add(all);
                 table.row(all.cid(), all.total(), "");
             }
         }
         if (replicated) {
-            for (Cid root : roots) {
-                network.keep(root, a.text("--class"), a.has("--confirm"), CONFIRMATION);
+            var waiting = new ReplicaWait(
+                    () -> node.exchange().partners().stream()
+                            .mapToLong(Partner::sent)
+                            .sum(),
+                    bytes -> progress.tell("waiting for replicas, %s sent".formatted(Sizes.text(bytes))));
+            for (Entry entry : roots) {
+                Cid root = entry.cid();
+                waiting.await(
+                        entry.total(), () -> network.keep(root, a.text("--class"), a.has("--confirm"), CONFIRMATION));
                 if (!a.has("--json")) {
                     network.shortfall(root).ifPresent(why -> out.printf("Warning: %s can get only %s.%n", root, why));
                 }
@@ -247,8 +257,12 @@ public final class FileCommands implements CommandGroup {
             List<Item> items = reading.list(reading.find(Words.path(a)));
             reading.blocks().expect(items.stream().map(Item::cid).toList());
             for (Item item : items) {
-                Stat stat = reading.stat(item.cid());
-                table.row(item.cid(), type(stat), stat.isDirectory() ? item.cumulative() : stat.size(), item.name());
+                Optional<Stat> stat = reading.statEntry(item.cid());
+                table.row(
+                        item.cid(),
+                        stat.map(FileCommands::type).orElse("block"),
+                        stat.filter(one -> !one.isDirectory()).map(Stat::size).orElse(item.cumulative()),
+                        NameBytes.display(item.name()));
             }
         }
         return table;

@@ -2,6 +2,7 @@ package network.mycelium.ipfs.provider.command;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +113,19 @@ public final class KeepCommands implements CommandGroup {
                 .build();
     }
 
-    private Object pin(Arguments a) throws IOException {
+    private Object pin(Arguments a, PrintStream out) throws IOException {
         ContentPath path = Words.path(a);
+        var progress = new Progress(a, out);
         Cid cid;
         try (Reading reading = node.content().read(node.patience())) {
             cid = reading.find(path);
-            node.content().pin(cid, a.option("--name", ""), !a.has("--direct"), node.patience());
+            node.content()
+                    .pin(
+                            cid,
+                            a.option("--name", ""),
+                            !a.has("--direct"),
+                            node.patience(),
+                            block -> progress.bytes(block.data().length));
         }
         return new Shown("Pinned %s.".formatted(cid), Map.of("cid", cid.toString()));
     }

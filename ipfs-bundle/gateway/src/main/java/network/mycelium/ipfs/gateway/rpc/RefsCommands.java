@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.ipld.DagPb;
@@ -17,13 +16,29 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.support.http.HttpException;
 
 /// `refs`: what a block links to, or all below it. Each listed block is fetched, so it also preloads content.
-record RefsCommand(Content content) implements Command {
+record RefsCommands(RpcNode node) {
     private static final int MAX_UNIQUE = 1_000_000;
 
     private record Edge(Cid from, Cid to, String name) {}
 
-    @Override
-    public void run(Call call) throws IOException {
+    List<Endpoint> all() {
+        return List.of(
+                Endpoint.of("refs", this::run, "edges|e", "format", "max-depth", "recursive|r", "unique|u"),
+                Endpoint.of("refs/local", this::local, "format", "max-depth"));
+    }
+
+    private void local(Call call) throws HttpException {
+        // Kubo's command line sends the defaults of the parent command.
+        if (!call.options().text("format").orElse("<dst>").equals("<dst>")
+                || call.options().number("max-depth").orElse(-1) != -1) {
+            throw new HttpException(400, "format and max-depth do not apply to refs local");
+        }
+        node.store()
+                .forEach(hash ->
+                        Call.unchecked(() -> call.emit("Ref", call.text(Cid.of(Multicodec.RAW, hash)), "Err", "")));
+    }
+
+    private void run(Call call) throws IOException {
         boolean unique = call.options().flag("unique", false);
         boolean edges = call.options().flag("edges", false);
         String format = call.options().text("format").orElse("<dst>");
@@ -35,11 +50,11 @@ record RefsCommand(Content content) implements Command {
                 ? call.options().number("max-depth").orElse(-1)
                 : 1;
         Set<Cid> seen = new HashSet<>();
-        try (Reading reading = content.read(call.patience())) {
+        try (Reading reading = node.content().read(call.patience())) {
             for (String argument : call.someArguments()) {
                 Deque<Iterator<Edge>> way = new ArrayDeque<>();
                 way.push(edges(reading, reading.blocks().get(reading.find(call.path(argument)))));
-                while (!way.isEmpty()) {
+                while (depth != 0 && !way.isEmpty()) {
                     if (!way.peek().hasNext()) {
                         way.pop();
                         continue;
