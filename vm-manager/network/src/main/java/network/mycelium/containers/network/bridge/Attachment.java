@@ -7,10 +7,12 @@ import java.nio.file.Path;
 ///
 /// @param container its id
 /// @param namespace a file that stands for its network namespace: runc takes it as a namespace's path
-/// @param address its own, on the bridge
+/// @param address where this node reaches it, on the bridge
+/// @param own the address that its programs see: that of its replica, or else the same
 /// @param gateway the node's address there, where names are resolved too
 /// @param removal what [#close] does
-public record Attachment(String container, Path namespace, InetAddress address, InetAddress gateway, Runnable removal)
+public record Attachment(
+        String container, Path namespace, InetAddress address, InetAddress own, InetAddress gateway, Runnable removal)
         implements AutoCloseable {
     /// Removes it, once the container has ended. Doing so again does nothing.
     @Override

@@ -1,5 +1,6 @@
 package network.mycelium.containers.network.bridge;
 
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,6 +39,11 @@ record Names(String node) {
             throw new IllegalArgumentException("Invalid container ID '%s'".formatted(container));
         }
         return "mycelium-%s-%s".formatted(digest(node).substring(0, 8), container);
+    }
+
+    /// A locally administered MAC address for an address on the bridge.
+    static String mac(InetAddress address) {
+        return "02:6d:" + HexFormat.ofDelimiter(":").formatHex(address.getAddress());
     }
 
     int number() {

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -29,14 +31,20 @@ public final class NodeNetwork implements AutoCloseable {
     private static final String FORWARDING = "/proc/sys/net/ipv4/ip_forward";
     private static final String FORWARDED = "forwarding-was-off";
     /// What stands at a container's cable, so that the next process knows it.
-    private static final Pattern CABLE = Pattern.compile("\\\\\\s+alias mycelium (\\S+) ([0-9.]+)");
+    private static final Pattern CABLE = Pattern.compile("\\\\\\s+alias mycelium (\\S+) ([0-9.]+)(?: ([0-9.]+))?");
+    private static final Pattern MAC = Pattern.compile("link/ether (\\S+)");
 
     private final Tools tools;
     private final Names names;
     private final Rules rules;
     private final Subnet range;
     private final Map<String, Attachment> attachments = new TreeMap<>();
+    /// The addresses of replicas, by those of their containers on the bridge.
+    private final Map<InetAddress, InetAddress> replicas = new ConcurrentHashMap<>();
+
+    private final String mac;
     private volatile NetworkSettings settings;
+    private String diversion = "";
     private int last = 1;
 
     /// Makes it, or takes over what is there.
@@ -69,9 +77,10 @@ public final class NodeNetwork implements AutoCloseable {
                 removeBridge();
                 tools.ip(
                         List.of(),
-                        "link add %s type bridge".formatted(names.bridge()),
+                        "link add %s address %s type bridge".formatted(names.bridge(), Names.mac(gateway())),
                         "link set %s addrgenmode none".formatted(names.bridge()));
             }
+            mac = pinMac();
             bridge();
             forward();
             find();
@@ -82,6 +91,18 @@ public final class NodeNetwork implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /// A bridge of an earlier version takes its MAC address from its ports, but containers need one that stays.
+    private String pinMac() throws IOException {
+        Matcher found = MAC.matcher(tools.ip("-o", "link", "show", "dev", names.bridge()));
+        if (!found.find()) {
+            throw new IOException("The bridge %s has no MAC address".formatted(names.bridge()));
+        }
+        if (!found.group(1).equals(Names.mac(gateway()))) {
+            tools.ip("link", "set", names.bridge(), "address", found.group(1));
+        }
+        return found.group(1);
     }
 
     /// Does nothing to what is as it should be.
@@ -105,7 +126,21 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private synchronized void rule() throws IOException {
-        tools.nft(rules.none() + rules.all(range, settings) + known());
+        tools.nft(rules.none() + rules.all(range, settings) + diversion + known());
+    }
+
+    /// Diverts the traffic for all ports of services and replicas that have no listener, to ports of the [#gateway].
+    ///
+    /// @throws IOException if the kernel lacks the modules for that
+    public synchronized void divert(int tcp, int udp) throws IOException {
+        String wanted = rules.diversion(settings.services(), gateway(), tcp, udp);
+        tools.nft(wanted);
+        diversion = wanted;
+    }
+
+    /// The replica address of the container with an address on the bridge. Does not block.
+    public Optional<InetAddress> replica(InetAddress container) {
+        return Optional.ofNullable(replicas.get(container));
     }
 
     /// Whether containers reach what is outside of this machine from now on, those that run already too.
@@ -123,9 +158,21 @@ public final class NodeNetwork implements AutoCloseable {
         for (String line : cables.lines().toList()) {
             Matcher cable = CABLE.matcher(line);
             if (cable.find()) {
-                attachments.put(cable.group(1), attachment(cable.group(1), InetAddress.ofLiteral(cable.group(2))));
+                add(
+                        cable.group(1),
+                        InetAddress.ofLiteral(cable.group(2)),
+                        Optional.ofNullable(cable.group(3)).map(InetAddress::ofLiteral));
             }
         }
+        if (!replicas.isEmpty()) {
+            tools.ip(List.of(), replicas.keySet().stream().map(this::neighbour).toArray(String[]::new));
+        }
+    }
+
+    /// A container that has only its replica's address cannot take part in ARP.
+    private String neighbour(InetAddress address) {
+        return "neigh replace %s lladdr %s dev %s nud permanent"
+                .formatted(address.getHostAddress(), Names.mac(address), names.bridge());
     }
 
     private String known() {
@@ -134,9 +181,13 @@ public final class NodeNetwork implements AutoCloseable {
         return known.toString();
     }
 
-    private Attachment attachment(String container, InetAddress address) {
+    private Attachment add(String container, InetAddress address, Optional<InetAddress> replica) {
         Path namespace = NAMESPACES.resolve(names.namespace(container));
-        return new Attachment(container, namespace, address, gateway(), () -> detach(container));
+        var attachment = new Attachment(
+                container, namespace, address, replica.orElse(address), gateway(), () -> detach(container));
+        attachments.put(container, attachment);
+        replica.ifPresent(own -> replicas.put(address, own));
+        return attachment;
     }
 
     /// The node's address on the bridge: containers ask for names there.
@@ -180,8 +231,15 @@ public final class NodeNetwork implements AutoCloseable {
     ///
     /// @throws IOException in one line for people; nothing of it is left then
     public Attachment attach(String container) throws IOException {
+        return attach(container, Optional.empty());
+    }
+
+    /// As [#attach(String)].
+    ///
+    /// @param replica the address of its replica, which is then the only one on its interface
+    public Attachment attach(String container, Optional<InetAddress> replica) throws IOException {
         detach(container);
-        Attachment attachment = reserve(container);
+        Attachment attachment = reserve(container, replica);
         String namespace = names.namespace(container);
         String cable = names.cable(container);
         String address = attachment.address().getHostAddress();
@@ -194,17 +252,37 @@ public final class NodeNetwork implements AutoCloseable {
             tools.ip(
                     List.of(),
                     "netns add " + namespace,
-                    "link add %s type veth peer name eth0 netns %s".formatted(cable, namespace),
-                    "link set %s master %s alias \"mycelium %s %s\""
-                            .formatted(cable, names.bridge(), container, address),
+                    "link add %s type veth peer name eth0 address %s netns %s"
+                            .formatted(cable, Names.mac(attachment.address()), namespace),
+                    "link set %s master %s alias \"mycelium %s %s%s\""
+                            .formatted(
+                                    cable,
+                                    names.bridge(),
+                                    container,
+                                    address,
+                                    replica.map(own -> " " + own.getHostAddress())
+                                            .orElse("")),
                     "link set %s type bridge_slave isolated on".formatted(cable),
-                    "link set %s up".formatted(cable));
+                    "link set %s up".formatted(cable),
+                    neighbour(attachment.address()));
+            Future<?> translated = beside.submit(() -> {
+                if (replica.isPresent()) {
+                    tools.run(
+                            Rules.translation(attachment.address(), replica.get()),
+                            List.of("ip", "netns", "exec", namespace, "nft", "-f", "-"));
+                }
+                return null;
+            });
+            String gateway = gateway().getHostAddress();
             tools.ip(
                     List.of("-n", namespace),
                     "link set lo up",
-                    "addr add %s/%d dev eth0".formatted(address, range.prefix()),
+                    "addr add %s/%d dev eth0"
+                            .formatted(attachment.own().getHostAddress(), replica.isPresent() ? 32 : range.prefix()),
                     "link set eth0 up",
-                    "route add default via %s".formatted(gateway().getHostAddress()));
+                    "neigh replace %s lladdr %s dev eth0 nud permanent".formatted(gateway, mac),
+                    "route add default via %s dev eth0 onlink".formatted(gateway));
+            await(translated);
             await(known);
             return attachment;
         } catch (IOException | RuntimeException e) {
@@ -226,15 +304,13 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /// The next free address after the last one: so one that was given back is not another's at once.
-    private synchronized Attachment reserve(String container) throws IOException {
+    private synchronized Attachment reserve(String container, Optional<InetAddress> replica) throws IOException {
         int count = (int) range.size() - 3;
         for (int i = 0; i < count; i++) {
             last = last + 1 > count + 1 ? 2 : last + 1;
             InetAddress address = range.address(last);
             if (attachments.values().stream().noneMatch(each -> each.address().equals(address))) {
-                Attachment attachment = attachment(container, address);
-                attachments.put(container, attachment);
-                return attachment;
+                return add(container, address, replica);
             }
         }
         throw new IOException("This node has %d containers: there is no address left".formatted(count));
@@ -254,6 +330,7 @@ public final class NodeNetwork implements AutoCloseable {
         quietly(() -> tools.ip("netns", "del", names.namespace(container)));
         synchronized (this) {
             attachments.remove(container);
+            replicas.remove(attachment.address());
         }
     }
 
@@ -274,6 +351,7 @@ public final class NodeNetwork implements AutoCloseable {
                 places.add("netns del " + names.namespace(container));
             }
             attachments.clear();
+            replicas.clear();
         }
         if (!places.isEmpty()) {
             quietly(() -> tools.ip(List.of("-force"), places.toArray(String[]::new)));

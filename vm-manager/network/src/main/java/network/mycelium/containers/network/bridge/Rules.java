@@ -69,6 +69,51 @@ record Rules(String name, String cables, String machines) {
                 .replace("OUTWARD", settings.outward() ? "accept" : "drop");
     }
 
+    /// Diverts traffic for a service or replica to the node's proxy, unless a socket is bound to its very destination.
+    /// The addresses of VMs are not local. The chain runs after that which redirects their DNS queries.
+    String diversion(Subnet services, InetAddress proxy, int tcp, int udp) {
+        return """
+                table inet NAME {
+                  chain divert {
+                  }
+                  chain ports {
+                    type filter hook prerouting priority -90;
+                  }
+                }
+                flush chain inet NAME ports
+                flush chain inet NAME divert
+                table inet NAME {
+                  chain divert {
+                    socket wildcard 0 accept
+                    meta l4proto tcp tproxy ip to PROXY:%d accept
+                    meta l4proto udp tproxy ip to PROXY:%d accept
+                  }
+                  chain ports {
+                    ip daddr %s iifname { "lo", "NAME", "%s" } ct direction original fib daddr type local jump divert
+                  }
+                }
+                """.formatted(tcp, udp, services, machines)
+                .replace("NAME", name)
+                .replace("PROXY", proxy.getHostAddress());
+    }
+
+    /// For the namespace of a container that has the address of its replica. That address is local on the host, and
+    /// two containers share it during an update, so the host knows each by its address on the bridge.
+    static String translation(InetAddress bridge, InetAddress own) {
+        return """
+                table ip mycelium {
+                  chain in {
+                    type nat hook prerouting priority -100;
+                    ip daddr %1$s dnat to %2$s
+                  }
+                  chain out {
+                    type nat hook postrouting priority 100;
+                    oifname "eth0" snat to %1$s
+                  }
+                }
+                """.formatted(bridge.getHostAddress(), own.getHostAddress());
+    }
+
     /// Takes them away, whether they are there or not.
     String none() {
         return """

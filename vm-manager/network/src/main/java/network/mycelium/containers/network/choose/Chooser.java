@@ -1,5 +1,6 @@
 package network.mycelium.containers.network.choose;
 
+import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.containers.network.EndpointPolicy.Balance;
+import network.mycelium.containers.network.EndpointPolicy.Selection;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
 
@@ -53,6 +55,27 @@ public final class Chooser {
     /// @param tried replicas that were tried for this connection, in vain
     /// @return empty if there is nobody left to try
     public synchronized Optional<Replica> next(String operation, Set<Replica> tried) {
+        return next(service.policy().selection(), operation, tried);
+    }
+
+    /// As [#next], for a client outside the network. Nearness does not count, or the replicas of the one node that
+    /// such clients know would get all connections.
+    public synchronized Optional<Replica> nextAnywhere(String operation, Set<Replica> tried) {
+        Selection selection = service.policy().selection();
+        return next(selection == Selection.LATENCY_BASED ? Selection.ROUND_ROBIN : selection, operation, tried);
+    }
+
+    /// The replica with an address, also if it is not ready: the members of a cluster become ready by talking to each
+    /// other. During an update two have the address, and a ready one comes first.
+    public synchronized Optional<Replica> at(InetAddress address, Set<Replica> tried) {
+        return service.replicas().stream()
+                .filter(replica -> replica.address().filter(address::equals).isPresent()
+                        && !lost.contains(replica.node())
+                        && !among(tried, replica))
+                .max(Comparator.comparing(Replica::serving));
+    }
+
+    private Optional<Replica> next(Selection selection, String operation, Set<Replica> tried) {
         List<Replica> serving = serving();
         if (service.policy().blueGreen()) {
             serving = revisions.choose(serving, service.wanted());
@@ -62,8 +85,8 @@ public final class Chooser {
         List<Replica> sound =
                 left.stream().filter(replica -> !standing(replica).isFailed()).toList();
         // Who failed a moment ago may be the only one, and back.
-        List<Replica> selected = Selections.select(
-                service.policy().selection(), sound.isEmpty() ? left : sound, here, operation, this::standing);
+        List<Replica> selected =
+                Selections.select(selection, sound.isEmpty() ? left : sound, here, operation, this::standing);
         return selected.isEmpty() ? Optional.empty() : Optional.of(balance(selected));
     }
 

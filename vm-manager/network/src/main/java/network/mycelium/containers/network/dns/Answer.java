@@ -2,12 +2,17 @@ package network.mycelium.containers.network.dns;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /// The response to a [Question].
 ///
@@ -16,6 +21,21 @@ import org.xbill.DNS.Section;
 record Answer(int code, List<Record> records, List<Record> more) {
     static Answer of(int code) {
         return new Answer(code, List.of(), List.of());
+    }
+
+    /// The name that must be resolved next, if the records end with a CNAME that the client did not ask for.
+    Optional<Name> alias(int type) {
+        return type != Type.CNAME && !records.isEmpty() && records.getLast() instanceof CNAMERecord last
+                ? Optional.of(last.getTarget())
+                : Optional.empty();
+    }
+
+    /// With the answer for its [#alias].
+    Answer then(Answer next) {
+        return new Answer(
+                next.code,
+                Stream.concat(records.stream(), next.records.stream()).toList(),
+                next.more);
     }
 
     /// @param limit bytes that the client accepts; a longer response is truncated, and the client retries by TCP

@@ -14,7 +14,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -22,7 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import network.mycelium.containers.network.ServiceView;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TextParseException;
 
 /// Resolves names for the containers of a node, by UDP and TCP.
@@ -31,6 +39,7 @@ import org.xbill.DNS.TextParseException;
 /// |---|---|
 /// | `web.default.svc.cluster.local`, or `web`, `web.default`, `web.default.svc` | the service's address |
 /// | `web-1.web.default.svc.cluster.local` | that of one replica |
+/// | an alias, or the host name `web-1`, in the namespace | the same |
 /// | `_http._tcp.web.default.svc.cluster.local` | its port, as SRV |
 /// | an address, backwards, in `in-addr.arpa` | the name |
 ///
@@ -41,6 +50,8 @@ public final class Dns implements AutoCloseable {
     private static final int PACKET = 512;
     /// Connections at once; further ones wait.
     private static final int MAX_CONNECTIONS = 128;
+    /// A longer chain of external names is taken for a loop.
+    private static final int MAX_ALIASES = 8;
     /// Milliseconds of silence after which a connection is closed.
     private static final int IDLE = 5_000;
     /// After an error such as too many open files.
@@ -81,6 +92,13 @@ public final class Dns implements AutoCloseable {
     /// Knows a service from now on as it is here.
     public synchronized void serve(ServiceView service) {
         services.put(service.key(), service);
+        zone = new Zone(settings.domain(), services.values());
+    }
+
+    /// Knows these services from now on, and no others.
+    public synchronized void serveOnly(Collection<ServiceView> all) {
+        services.clear();
+        all.forEach(service -> services.put(service.key(), service));
         zone = new Zone(settings.domain(), services.values());
     }
 
@@ -127,13 +145,55 @@ public final class Dns implements AutoCloseable {
         }
         Optional<Answer> known = lookUp(question, client);
         boolean others = !settings.resolvers().isEmpty();
-        if (known.isPresent() || !others) {
-            to.accept(known.orElse(Answer.of(Rcode.REFUSED)).to(question, limit, others));
-        } else if (limit == PACKET) {
-            Thread.ofVirtual().name("dns-forward").start(() -> to.accept(forward(question, packet, limit)));
+        Optional<Name> external = known.flatMap(answer -> answer.alias(question.type()));
+        Runnable work;
+        if (external.isPresent()) {
+            work = () -> to.accept(follow(known.get(), question.type(), client).to(question, limit, others));
+        } else if (known.isEmpty() && others) {
+            work = () -> to.accept(forward(question, packet, limit));
         } else {
-            to.accept(forward(question, packet, limit));
+            to.accept(known.orElse(Answer.of(Rcode.REFUSED)).to(question, limit, others));
+            return;
         }
+        if (limit == PACKET) {
+            Thread.ofVirtual().name("dns-forward").start(work);
+        } else {
+            work.run();
+        }
+    }
+
+    /// Adds the records of an external name, because the resolvers of containers do not follow a CNAME.
+    private Answer follow(Answer first, int type, InetAddress client) {
+        Answer all = first;
+        try {
+            for (int step = 0; step < MAX_ALIASES; step++) {
+                Optional<Name> target = all.alias(type);
+                if (target.isEmpty()) {
+                    return all;
+                }
+                byte[] query = Message.newQuery(Record.newRecord(target.get(), type, DClass.IN))
+                        .toWire();
+                Optional<Answer> known = lookUp(Question.parse(query), client);
+                if (known.isEmpty()) {
+                    return settings.resolvers().isEmpty() ? all : all.then(resolve(query));
+                }
+                all = all.then(known.get());
+                if (known.get().records().isEmpty()) {
+                    return all;
+                }
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot resolve an external name: {0}", e.getMessage());
+        }
+        return Answer.of(Rcode.SERVFAIL);
+    }
+
+    private Answer resolve(byte[] query) throws IOException {
+        var response = new Message(forwarder.byUdp(query));
+        if (response.getHeader().getFlag(Flags.TC)) {
+            response = new Message(forwarder.byTcp(query));
+        }
+        return new Answer(response.getRcode(), response.getSection(Section.ANSWER), List.of());
     }
 
     private Optional<Answer> lookUp(Question question, InetAddress client) {

@@ -10,10 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.network.ServiceView;
 import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
@@ -26,11 +29,21 @@ import org.xbill.DNS.Type;
 /// All names of services at one moment. It never changes.
 final class Zone {
     private static final String REVERSE = ".in-addr.arpa";
+    private static final Pattern IPV4 = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
     /// Seconds. It is short, because a service that is gone may come back elsewhere.
     private static final int TTL = 5;
 
-    /// What has a name: an address, and ports if it is a service or one of its ports.
-    private record Host(InetAddress address, List<ServicePort> ports, String target) {}
+    /// What has a name.
+    ///
+    /// @param targets its addresses, by their own names
+    /// @param external the name that it stands for instead; empty for none
+    private record Host(Map<String, InetAddress> targets, List<Integer> ports, String external) {
+        Host and(Host other) {
+            Map<String, InetAddress> all = new TreeMap<>(targets);
+            all.putAll(other.targets);
+            return new Host(all, ports, external);
+        }
+    }
 
     private final String suffix;
     /// By names without `.svc.DOMAIN`.
@@ -43,36 +56,85 @@ final class Zone {
     private final Map<String, String> pointers = new HashMap<>();
     private final Map<InetAddress, String> namespaces = new HashMap<>();
 
+    /// A service's name wins over an alias, and an alias over a replica's host name.
     Zone(String domain, Collection<ServiceView> services) {
         suffix = ".svc." + domain;
-        services.forEach(this::add);
+        Map<String, Host> aliases = new HashMap<>();
+        Map<String, Host> replicas = new HashMap<>();
+        for (ServiceView service : services) {
+            Host host = add(service);
+            service.exposure()
+                    .aliases()
+                    .forEach(alias -> aliases.merge(alias + "." + service.namespace(), host, Host::and));
+            addReplicas(service, replicas);
+        }
+        aliases.forEach(hosts::putIfAbsent);
+        replicas.forEach(hosts::putIfAbsent);
     }
 
-    private void add(ServiceView service) {
+    private Host add(ServiceView service) {
         String key = service.key();
-        put(key, service.address(), service.ports());
+        String external = service.exposure().externalName();
+        Host host = IPV4.matcher(external).matches()
+                ? new Host(Map.of(key, InetAddress.ofLiteral(external)), ports(service), "")
+                : new Host(targets(service), ports(service), external);
+        hosts.put(key, host);
+        pointers.put(reverse(service.address()), key);
         above.add(service.namespace());
         for (ServicePort port : service.ports()) {
-            if (!port.name().isEmpty()) {
+            if (!port.name().isEmpty() && host.external().isEmpty()) {
                 String name = "_%s._%s.%s"
                         .formatted(port.name(), port.protocol().name().toLowerCase(Locale.ROOT), key);
-                hosts.put(name, new Host(service.address(), List.of(port), key));
+                hosts.put(name, new Host(host.targets(), List.of(number(service, port)), ""));
                 above.add(name.substring(name.indexOf('.') + 1));
             }
         }
+        return host;
+    }
+
+    /// A headless service has its ready replicas. While none is ready it has all, so that they can find each other.
+    private static Map<String, InetAddress> targets(ServiceView service) {
+        if (!service.exposure().headless()) {
+            return Map.of(service.key(), service.address());
+        }
+        Map<String, InetAddress> targets = new TreeMap<>();
         for (Replica replica : service.replicas()) {
-            String name = replica.name() + "." + key;
-            replica.address().ifPresent(address -> put(name, address, service.ports()));
-            replica.container().ifPresent(address -> {
+            if (replica.serving()) {
+                replica.address().ifPresent(address -> targets.put(replica.name() + "." + service.key(), address));
+            }
+        }
+        if (targets.isEmpty()) {
+            service.replicaAddresses().forEach((name, address) -> targets.put(name + "." + service.key(), address));
+        }
+        return targets;
+    }
+
+    private static List<Integer> ports(ServiceView service) {
+        return service.ports().stream().map(port -> number(service, port)).toList();
+    }
+
+    /// The replicas of other services do not map this service's ports.
+    private static int number(ServiceView service, ServicePort port) {
+        return service.exposure().headless() && !service.ownsReplicas() ? port.target() : port.port();
+    }
+
+    private void addReplicas(ServiceView service, Map<String, Host> byHostName) {
+        List<Integer> ports = ports(service);
+        service.replicaAddresses().forEach((replica, address) -> {
+            String name = replica + "." + service.key();
+            var host = new Host(Map.of(name, address), ports, "");
+            hosts.put(name, host);
+            if (service.ownsReplicas()) {
                 pointers.put(reverse(address), name);
+                byHostName.put(replica + "." + service.namespace(), host);
+            }
+        });
+        for (Replica replica : service.ownsReplicas() ? service.replicas() : List.<Replica>of()) {
+            replica.container().ifPresent(address -> {
+                pointers.put(reverse(address), replica.name() + "." + service.key());
                 namespaces.put(address, service.namespace());
             });
         }
-    }
-
-    private void put(String name, InetAddress address, List<ServicePort> ports) {
-        hosts.put(name, new Host(address, ports, name));
-        pointers.put(reverse(address), name);
     }
 
     private static String reverse(InetAddress address) {
@@ -120,16 +182,24 @@ final class Zone {
     }
 
     private Answer answer(Name owner, int type, Host host) throws TextParseException {
+        if (!host.external().isEmpty()) {
+            var alias = new CNAMERecord(owner, DClass.IN, TTL, Name.fromString(host.external(), Name.root));
+            return new Answer(Rcode.NOERROR, List.of(alias), List.of());
+        }
         List<Record> records = new ArrayList<>();
         List<Record> more = new ArrayList<>();
         if (type == Type.A || type == Type.ANY) {
-            records.add(new ARecord(owner, DClass.IN, TTL, host.address()));
+            host.targets().values().stream()
+                    .distinct()
+                    .forEach(address -> records.add(new ARecord(owner, DClass.IN, TTL, address)));
         }
         if (type == Type.SRV || type == Type.ANY) {
-            Name target = absolute(host.target());
-            // Priority 0, weight 1: there is no other target.
-            host.ports().forEach(port -> records.add(new SRVRecord(owner, DClass.IN, TTL, 0, 1, port.port(), target)));
-            more.add(new ARecord(target, DClass.IN, TTL, host.address()));
+            for (var each : host.targets().entrySet()) {
+                Name target = absolute(each.getKey());
+                // Priority 0, weight 1: all targets are equal.
+                host.ports().forEach(port -> records.add(new SRVRecord(owner, DClass.IN, TTL, 0, 1, port, target)));
+                more.add(new ARecord(target, DClass.IN, TTL, each.getValue()));
+            }
         }
         return new Answer(Rcode.NOERROR, records, records.isEmpty() ? List.of() : more);
     }

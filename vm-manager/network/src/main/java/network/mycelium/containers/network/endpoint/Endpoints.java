@@ -3,9 +3,11 @@ package network.mycelium.containers.network.endpoint;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,15 +15,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
+import network.mycelium.containers.network.Exposure.Publication;
+import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.network.ServicePort.Protocol;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.network.bridge.HostAddresses;
 import network.mycelium.containers.network.pump.Buffers;
 import network.mycelium.containers.network.pump.Pump;
 import network.mycelium.support.loop.ControlLoop;
@@ -40,25 +47,51 @@ public final class Endpoints implements AutoCloseable {
     private static final long RETRY = TimeUnit.SECONDS.toNanos(5);
 
     /// Where a service, or one replica of it, is reached.
-    private record Binding(InetSocketAddress address, Protocol protocol, Optional<String> replica) {}
+    ///
+    /// @param port at the service's address
+    private record Binding(InetSocketAddress address, Protocol protocol, int port, Kind kind) {}
+
+    private enum Kind {
+        SERVICE,
+        REPLICA,
+        PUBLISHED
+    }
+
+    /// The local ports to which the kernel must divert the traffic of all undeclared ports.
+    public record Diversion(int tcp, int udp) {}
+
+    /// Has the kernel divert that traffic.
+    public interface Diverter {
+        void divert(Diversion diversion) throws IOException;
+    }
 
     private final Common common;
     private final Map<String, ServiceEndpoint> services = new ConcurrentHashMap<>();
     private final Map<String, Map<Binding, AutoCloseable>> listeners = new HashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private final Map<String, String> unpublished = new ConcurrentHashMap<>();
+    private final Supplier<Set<InetAddress>> hostAddresses;
     private final Set<String> lost = new HashSet<>();
     private final Inbound inbound;
     private final ControlLoop loop =
             ControlLoop.every("endpoints-watch", LOOK, this::watch).delayed();
     private long retried = System.nanoTime();
+    private Set<InetAddress> host = Set.of();
+    private Optional<AnyPort> anyPort = Optional.empty();
 
     public Endpoints(EndpointSettings settings, Dialer remote) {
+        this(settings, remote, HostAddresses::now);
+    }
+
+    /// @param hostAddresses gives the addresses at which ports are published
+    Endpoints(EndpointSettings settings, Dialer remote, Supplier<Set<InetAddress>> hostAddresses) {
+        this.hostAddresses = hostAddresses;
         common = new Common(
                 settings,
                 new ReplicaDialer(settings, remote),
                 new Pump(new Buffers(settings.buffers())),
                 new Semaphore(settings.connections()),
-                new AtomicReference<>(Map.of()));
+                new AddressIndex());
         inbound = new Inbound(common, services);
         loop.start();
     }
@@ -73,10 +106,52 @@ public final class Endpoints implements AutoCloseable {
     }
 
     private synchronized void listenAgain() {
-        for (String key : List.copyOf(problems.keySet())) {
-            ServiceEndpoint endpoint = services.get(key);
-            listen(endpoint, places(endpoint.service()));
+        anyPort.ifPresent(AnyPort::expire);
+        Set<String> again = new HashSet<>(problems.keySet());
+        services.forEach((key, endpoint) -> {
+            if (isPublishedHere(endpoint.service())) {
+                again.add(key);
+            }
+        });
+        // A host gains and loses addresses, as by DHCP or a floating IP.
+        host = again.isEmpty() ? Set.of() : hostAddresses.get();
+        again.stream().map(services::get).forEach(endpoint -> listen(endpoint, places(endpoint.service())));
+    }
+
+    private static boolean isPublishedHere(ServiceView service) {
+        return service.exposure().published().stream().anyMatch(Publication::here);
+    }
+
+    /// Recognises the containers of this node from their first packet.
+    ///
+    /// @param replicas gives a container's replica address for its address on the bridge
+    public void identify(Function<InetAddress, Optional<InetAddress>> replicas) {
+        common.addresses().identify(replicas);
+    }
+
+    /// Serves the undeclared ports of all services and replicas too. Call it once.
+    ///
+    /// @param address a local one, where the diverted traffic is received
+    /// @throws IOException if the kernel cannot divert it; declared ports still work
+    public synchronized void serveAnyPort(InetAddress address, Diverter diverter) throws IOException {
+        var opened = new AnyPort(common, address, this::entrance);
+        try {
+            diverter.divert(opened.diversion());
+        } catch (IOException e) {
+            opened.close();
+            throw e;
         }
+        anyPort = Optional.of(opened);
+    }
+
+    private Entrance entrance(InetSocketAddress at) throws IOException {
+        InetAddress address = at.getAddress();
+        ServiceEndpoint endpoint = common.addresses()
+                .owner(address)
+                .map(services::get)
+                .orElseThrow(() -> new IOException("No service has the address " + address.getHostAddress()));
+        boolean isService = address.equals(endpoint.service().address());
+        return new Entrance(endpoint, at.getPort(), isService ? Optional.empty() : Optional.of(address), false);
     }
 
     /// Serves it from now on as it is here: called for a new service, and again with each change of its replicas.
@@ -90,7 +165,10 @@ public final class Endpoints implements AutoCloseable {
         } else {
             endpoint.update(service);
         }
-        updateSources();
+        common.addresses().put(service);
+        if (host.isEmpty() && isPublishedHere(service)) {
+            host = hostAddresses.get();
+        }
         listen(endpoint, places(service));
     }
 
@@ -102,9 +180,8 @@ public final class Endpoints implements AutoCloseable {
         if (endpoint != null) {
             listen(endpoint, Set.of());
             listeners.remove(service);
-            problems.remove(service);
             endpoint.close();
-            updateSources();
+            common.addresses().remove(service);
         }
     }
 
@@ -131,7 +208,14 @@ public final class Endpoints implements AutoCloseable {
 
     /// Why a service is not reached on this node: by its key, in words for people.
     public Map<String, String> problems() {
-        return new TreeMap<>(problems);
+        Map<String, String> all = new TreeMap<>(problems);
+        unpublished.forEach((key, why) -> all.merge(key, why, (one, other) -> one + "; " + other));
+        return all;
+    }
+
+    /// The part of [#problems()] that is about published ports.
+    public Map<String, String> unpublished() {
+        return new TreeMap<>(unpublished);
     }
 
     /// What a service's endpoint on this node does now.
@@ -152,27 +236,27 @@ public final class Endpoints implements AutoCloseable {
         return common.pump().bytes();
     }
 
-    private void updateSources() {
-        Map<InetAddress, String> sources = new HashMap<>();
-        services.forEach((key, endpoint) -> endpoint.service()
-                .replicas()
-                .forEach(replica -> replica.container().ifPresent(address -> sources.put(address, key))));
-        common.sources().set(Map.copyOf(sources));
-    }
-
-    private static Set<Binding> places(ServiceView service) {
+    private Set<Binding> places(ServiceView service) {
         Set<Binding> places = new HashSet<>();
         for (ServicePort port : service.ports()) {
-            places.add(new Binding(
-                    new InetSocketAddress(service.address(), port.port()), port.protocol(), Optional.empty()));
-            service.replicas()
-                    .forEach(replica -> replica.address()
-                            .ifPresent(address -> places.add(new Binding(
-                                    new InetSocketAddress(address, port.port()),
-                                    port.protocol(),
-                                    Optional.of(replica.name())))));
+            places.add(binding(service.address(), port.port(), port, Kind.SERVICE));
+            for (Replica replica : service.ownsReplicas() ? service.replicas() : List.<Replica>of()) {
+                replica.address().ifPresent(own -> places.add(binding(own, port.port(), port, Kind.REPLICA)));
+            }
+        }
+        for (Publication each : service.exposure().published()) {
+            if (each.here()) {
+                each.address()
+                        .map(Set::of)
+                        .orElse(host)
+                        .forEach(own -> places.add(binding(own, each.number(), each.port(), Kind.PUBLISHED)));
+            }
         }
         return places;
+    }
+
+    private static Binding binding(InetAddress address, int number, ServicePort port, Kind kind) {
+        return new Binding(new InetSocketAddress(address, number), port.protocol(), port.port(), kind);
     }
 
     private void listen(ServiceEndpoint endpoint, Set<Binding> wanted) {
@@ -183,25 +267,57 @@ public final class Endpoints implements AutoCloseable {
                 close(open.remove(place));
             }
         }
-        problems.remove(key);
+        Set<String> inside = new TreeSet<>();
+        Set<String> outside = new TreeSet<>();
         for (Binding place : wanted) {
             if (!open.containsKey(place)) {
                 try {
                     open.put(place, listener(endpoint, place));
                 } catch (IOException e) {
-                    String problem = "Cannot listen on %s: %s".formatted(place.address(), e.getMessage());
-                    LOG.log(Level.WARNING, "{0}: {1}", key, problem);
-                    problems.put(key, problem);
+                    if (place.kind() == Kind.PUBLISHED) {
+                        outside.add("Cannot publish port %d%s: %s"
+                                .formatted(
+                                        place.address().getPort(),
+                                        place.protocol() == Protocol.UDP ? "/udp" : "",
+                                        e.getMessage()));
+                    } else {
+                        inside.add("Cannot listen on %s: %s".formatted(place.address(), e.getMessage()));
+                    }
                 }
             }
+        }
+        report(problems, key, inside.stream().limit(1).toList());
+        report(unpublished, key, outside);
+    }
+
+    private static void report(Map<String, String> reports, String key, Collection<String> found) {
+        String problem = String.join("; ", found);
+        if (found.isEmpty()) {
+            reports.remove(key);
+        } else if (!problem.equals(reports.put(key, problem))) {
+            LOG.log(Level.WARNING, "{0}: {1}", key, problem);
         }
     }
 
     private AutoCloseable listener(ServiceEndpoint endpoint, Binding place) throws IOException {
-        return switch (place.protocol()) {
-            case TCP -> new TcpListener(endpoint, common, place.address(), place.replica());
-            case UDP -> new UdpListener(endpoint, common, place.address(), place.replica());
-        };
+        var entrance = new Entrance(
+                endpoint,
+                place.port(),
+                Optional.of(place.address().getAddress()).filter(_ -> place.kind() == Kind.REPLICA),
+                place.kind() == Kind.PUBLISHED);
+        if (place.protocol() == Protocol.UDP) {
+            anyPort.ifPresent(any -> any.release(place.address()));
+            return new UdpListener(common, place.address(), _ -> entrance);
+        }
+        try {
+            return new TcpListener(common, place.address(), _ -> entrance);
+        } catch (BindException e) {
+            if (anyPort.isEmpty() || entrance.published()) {
+                throw e;
+            }
+            // A server of the host has the port on all addresses. The diversion takes precedence over it.
+            return () -> {};
+        }
     }
 
     private static void close(AutoCloseable listener) {
@@ -217,6 +333,7 @@ public final class Endpoints implements AutoCloseable {
     public synchronized void close() {
         loop.close();
         List.copyOf(services.keySet()).forEach(this::drop);
+        anyPort.ifPresent(AnyPort::close);
         common.pump().close();
         common.dialer().close();
     }

@@ -23,8 +23,7 @@ import network.mycelium.containers.network.wire.Opened;
 import network.mycelium.containers.network.wire.Opened.Status;
 import network.mycelium.libp2p.core.wire.Delimited;
 
-/// Takes streams of other nodes, whose clients want replicas on this one. Only published ports of replicas can be
-/// reached that way, and only by whom the service lets in: the other node's word for that is not enough.
+/// Takes streams of other nodes, whose clients want replicas on this one. It applies the service's access rules again.
 final class Inbound {
     private static final Logger LOG = System.getLogger(Inbound.class.getName());
 
@@ -61,25 +60,32 @@ final class Inbound {
         }
         ServiceView service = endpoint.service();
         Protocol protocol = open.datagrams() ? Protocol.UDP : Protocol.TCP;
-        Optional<ServicePort> port = service.port(open.port(), protocol);
-        var source = new Access.Source(node, open.source(), open.machine());
-        if (port.isEmpty() || !service.access().allows(source)) {
+        Optional<ServicePort> port = service.route(open.port(), protocol);
+        var source = new Access.Source(
+                node,
+                open.source(),
+                open.machine() && !open.published(),
+                open.published() && port.filter(service.exposure()::publishes).isPresent(),
+                open.peer().filter(peer -> common.addresses().owner(peer).equals(Optional.of(open.source()))));
+        Optional<Replica> replica = service.replicas().stream()
+                .filter(each -> each.name().equals(open.replica())
+                        && each.node().equals(common.settings().node())
+                        && each.container().isPresent())
+                .findFirst();
+        if (port.isEmpty()
+                || !replica.map(one -> service.allows(source, one))
+                        .orElseGet(() -> service.access().allows(source))) {
             refuse(
                     stream,
                     Status.REFUSED,
                     "Access to %s at port %d is denied for this client".formatted(service.key(), open.port()));
             return;
         }
-        Optional<Replica> replica = service.replicas().stream()
-                .filter(each -> each.name().equals(open.replica())
-                        && each.node().equals(common.settings().node())
-                        && each.container().isPresent())
-                .findFirst();
         if (replica.isEmpty()) {
             refuse(stream, Status.UNREACHABLE, "%s does not run on this node".formatted(open.replica()));
             return;
         }
-        var request = new Request(port.get(), Optional.of(open.replica()), source, open.client());
+        var request = new Request(port.get(), replica.get().address(), source, open.client());
         connect(endpoint, replica.get(), request, stream);
     }
 

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
 import network.mycelium.containers.network.Replica;
@@ -59,9 +60,14 @@ final class ReplicaDialer implements AutoCloseable {
     SocketChannel here(ServiceView service, Replica replica, Request request) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
+            // Members of a cluster identify each other by the source address, which is local on every node.
+            Optional<InetAddress> source = request.source().address();
+            if (request.replica().isPresent() && source.isPresent() && !source.equals(replica.address())) {
+                channel.bind(new InetSocketAddress(source.get(), 0));
+            }
             channel.socket().connect(container(service, replica, request), (int)
                     settings.dialLimit().toMillis());
-            if (service.policy().proxyProtocol()) {
+            if (service.policy().proxyProtocol() && service.declares(request.port())) {
                 tell(channel, service, request);
             }
             return channel;
@@ -99,8 +105,11 @@ final class ReplicaDialer implements AutoCloseable {
                     request.port().port(),
                     request.port().protocol() == Protocol.UDP,
                     request.source().service(),
-                    request.source().machine(),
-                    request.client());
+                    // Earlier versions do not know published ports.
+                    request.source().machine() || request.source().published(),
+                    request.client(),
+                    request.source().published(),
+                    request.replica().flatMap(_ -> request.source().address()));
             say(stream, open.toBytes());
             Opened opened = Opened.parse(Delimited.read(input(stream), Open.MAX));
             switch (opened.status()) {

@@ -1,7 +1,6 @@
 package network.mycelium.containers.network.endpoint;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.EndpointPolicy.Failover;
@@ -58,12 +58,12 @@ final class ServiceEndpoint {
         return chooser.service();
     }
 
-    /// @throws IOException if it does not publish that port any more
+    /// @throws IOException if it has no such port
     ServicePort port(int port, Protocol protocol) throws IOException {
         return service()
-                .port(port, protocol)
-                .orElseThrow(() -> new IOException(
-                        "%s has no port %d any more".formatted(service().key(), port)));
+                .route(port, protocol)
+                .orElseThrow(() ->
+                        new IOException("%s has no port %d".formatted(service().key(), port)));
     }
 
     int open() {
@@ -126,22 +126,12 @@ final class ServiceEndpoint {
         }
     }
 
-    /// Whose process has an address.
-    ///
-    /// @param own where it connected to
-    Access.Source source(InetAddress client, InetAddress own) {
-        String service = common.sources().get().get(client);
-        // A process of the node reaches an address of the node from that same address, unless it asks for another.
-        boolean machine = service == null && (client.equals(own) || client.isLoopbackAddress());
-        return new Access.Source(common.settings().node(), service == null ? "" : service, machine);
-    }
-
     /// Finds a replica, as the service's policy says. Waits while there is none.
     ///
     /// @throws Refused if the client may not
     /// @throws IOException if no replica could be reached in all tries
     <T> Reached<T> reach(Request request, Dial<T> dial) throws IOException {
-        if (!service().access().allows(request.source())) {
+        if (!admits(request.source())) {
             throw new Refused(
                     "Access to %s is denied for this client".formatted(service().key()));
         }
@@ -151,7 +141,8 @@ final class ServiceEndpoint {
         for (int round = 0; ; round++) {
             long before = changes();
             EndpointPolicy policy = service().policy();
-            Set<Replica> tried = new HashSet<>();
+            Set<Replica> tried = denied(request.source());
+            int denied = tried.size();
             for (Optional<Replica> next; (next = next(request, tried)).isPresent(); tried.add(next.get())) {
                 try {
                     return reach(next.get(), request, policy, dial);
@@ -161,6 +152,10 @@ final class ServiceEndpoint {
                     last = e;
                 }
             }
+            if (tried.size() > denied && !service().declares(request.port())) {
+                // Nothing listens on that port, which is no failure of the service.
+                throw last;
+            }
             if (round >= policy.retries()) {
                 failures.increment();
                 throw last;
@@ -169,12 +164,26 @@ final class ServiceEndpoint {
         }
     }
 
+    private boolean admits(Access.Source source) {
+        ServiceView service = service();
+        return service.replicas().isEmpty()
+                ? service.access().allows(source)
+                : service.replicas().stream().anyMatch(replica -> service.allows(source, replica));
+    }
+
+    private Set<Replica> denied(Access.Source source) {
+        ServiceView service = service();
+        return service.replicas().stream()
+                .filter(replica -> !service.allows(source, replica))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
     private Optional<Replica> next(Request request, Set<Replica> tried) {
-        return request.replica().isPresent()
-                ? chooser.candidates().stream()
-                        .filter(replica ->
-                                replica.name().equals(request.replica().get()) && !tried.contains(replica))
-                        .findFirst()
+        if (request.replica().isPresent()) {
+            return chooser.at(request.replica().get(), tried);
+        }
+        return request.source().published()
+                ? chooser.nextAnywhere(request.port().name(), tried)
                 : chooser.next(request.port().name(), tried);
     }
 
@@ -188,8 +197,8 @@ final class ServiceEndpoint {
             } catch (Refused e) {
                 throw e;
             } catch (IOException e) {
-                chooser.failed(replica);
-                if (more-- == 0 || !chooser.serves(replica)) {
+                failed(replica, request);
+                if (more-- == 0 || !service().declares(request.port()) || !chooser.serves(replica)) {
                     throw e;
                 }
                 awaitChange(before, policy.retryDelay());
@@ -204,9 +213,11 @@ final class ServiceEndpoint {
         return end;
     }
 
-    /// A replica took a client, and is not there after all.
-    void failed(Replica replica) {
-        chooser.failed(replica);
+    /// A replica did not answer a client. That counts against it only on a declared port.
+    void failed(Replica replica, Request request) {
+        if (service().declares(request.port())) {
+            chooser.failed(replica);
+        }
     }
 
     /// Keeps an eye on a connection to a replica for as long as it lasts.

@@ -3,11 +3,12 @@ package network.mycelium.containers.network.endpoint;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.containers.network.ServicePort.Protocol;
@@ -24,28 +25,29 @@ final class TcpListener implements AutoCloseable {
     /// After an error such as too many open files.
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final ServiceEndpoint endpoint;
     private final Common common;
-    private final int port;
-    private final Optional<String> replica;
+    private final Entrance.Lookup entrances;
     private final ServerSocketChannel server;
+    private final InetSocketAddress address;
     private final Thread acceptor;
 
-    /// @param replica the only one that is reached there, by name; empty for all
-    TcpListener(ServiceEndpoint endpoint, Common common, InetSocketAddress address, Optional<String> replica)
-            throws IOException {
-        this.endpoint = endpoint;
+    TcpListener(Common common, InetSocketAddress wanted, Entrance.Lookup entrances) throws IOException {
         this.common = common;
-        this.port = address.getPort();
-        this.replica = replica;
-        server = ServerSocketChannel.open();
+        this.entrances = entrances;
+        server = wanted.getAddress() instanceof Inet4Address
+                ? ServerSocketChannel.open(StandardProtocolFamily.INET)
+                : ServerSocketChannel.open();
         try {
-            server.bind(address, BACKLOG);
+            address = (InetSocketAddress) server.bind(wanted, BACKLOG).getLocalAddress();
         } catch (IOException e) {
             Closing.quietly(server);
             throw e;
         }
-        acceptor = Thread.ofVirtual().name("endpoint-" + port).start(this::accept);
+        acceptor = Thread.ofVirtual().name("endpoint-" + address.getPort()).start(this::accept);
+    }
+
+    InetSocketAddress address() {
+        return address;
     }
 
     private void accept() {
@@ -60,11 +62,7 @@ final class TcpListener implements AutoCloseable {
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException e) {
-                LOG.log(
-                        Level.WARNING,
-                        "Cannot accept a connection to {0}: {1}",
-                        endpoint.service().key(),
-                        e.getMessage());
+                LOG.log(Level.WARNING, "Cannot accept a connection to {0}: {1}", address, e.getMessage());
                 LockSupport.parkNanos(PAUSE);
             }
         }
@@ -75,8 +73,9 @@ final class TcpListener implements AutoCloseable {
             End client = ChannelEnd.of(channel);
             var from = (InetSocketAddress) channel.getRemoteAddress();
             var to = (InetSocketAddress) channel.getLocalAddress();
-            var source = endpoint.source(from.getAddress(), to.getAddress());
-            var request = new Request(endpoint.port(port, Protocol.TCP), replica, source, from);
+            Entrance entrance = entrances.at(to);
+            ServiceEndpoint endpoint = entrance.endpoint();
+            Request request = entrance.request(common, Protocol.TCP, from, to.getAddress());
             Reached<End> reached = endpoint.reach(request, common.dialer()::connection);
             End end = reached.end();
             endpoint.carry(
@@ -84,11 +83,7 @@ final class TcpListener implements AutoCloseable {
                     () -> Pump.reset(client, end),
                     () -> common.pump().join(client, end));
         } catch (IOException e) {
-            LOG.log(
-                    Level.DEBUG,
-                    "A connection to {0} ended: {1}",
-                    endpoint.service().key(),
-                    e.getMessage());
+            LOG.log(Level.DEBUG, "A connection to {0} ended: {1}", address, e.getMessage());
             new ChannelEnd(channel).reset();
         } finally {
             Closing.quietly(channel);

@@ -11,7 +11,6 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.containers.network.ServicePort.Protocol;
 import network.mycelium.containers.network.pump.Closing;
@@ -28,21 +27,18 @@ final class UdpListener implements AutoCloseable {
     /// Bytes that wait for replicas, of all clients together.
     private static final int WAITING = 1 << 20;
 
-    private final ServiceEndpoint endpoint;
     private final Common common;
-    private final Optional<String> replica;
+    private final Entrance.Lookup entrances;
     private final InetSocketAddress address;
     private final DatagramSocket socket;
     private final Thread receiver;
     private final Map<SocketAddress, Client> clients = new ConcurrentHashMap<>();
     private final Budget waiting = new Budget(WAITING);
 
-    UdpListener(ServiceEndpoint endpoint, Common common, InetSocketAddress address, Optional<String> replica)
-            throws IOException {
-        this.endpoint = endpoint;
+    UdpListener(Common common, InetSocketAddress address, Entrance.Lookup entrances) throws IOException {
         this.common = common;
         this.address = address;
-        this.replica = replica;
+        this.entrances = entrances;
         socket = new DatagramSocket(address);
         receiver = Thread.ofVirtual().name("endpoint-udp-" + address.getPort()).start(this::receive);
     }
@@ -53,17 +49,26 @@ final class UdpListener implements AutoCloseable {
             try {
                 var packet = new DatagramPacket(buffer, buffer.length);
                 socket.receive(packet);
-                Client client = clients.get(packet.getSocketAddress());
-                if (client == null) {
-                    client = begin((InetSocketAddress) packet.getSocketAddress());
-                }
-                if (client != null) {
-                    client.queue.offer(Arrays.copyOf(buffer, packet.getLength()));
-                }
+                offer((InetSocketAddress) packet.getSocketAddress(), Arrays.copyOf(buffer, packet.getLength()));
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "Dropped a datagram to {0}: {1}", address, e.getMessage());
             }
         }
+    }
+
+    /// Passes a datagram to its client's replica.
+    synchronized void offer(InetSocketAddress from, byte[] datagram) {
+        Client client = clients.get(from);
+        if (client == null) {
+            client = begin(from);
+        }
+        if (client != null) {
+            client.queue.offer(datagram);
+        }
+    }
+
+    boolean isIdle() {
+        return clients.isEmpty();
     }
 
     /// @return null if there are too many
@@ -79,8 +84,9 @@ final class UdpListener implements AutoCloseable {
 
     private void serve(Client client) {
         try (client) {
-            var source = endpoint.source(client.address.getAddress(), address.getAddress());
-            var request = new Request(endpoint.port(address.getPort(), Protocol.UDP), replica, source, client.address);
+            Entrance entrance = entrances.at(address);
+            ServiceEndpoint endpoint = entrance.endpoint();
+            Request request = entrance.request(common, Protocol.UDP, client.address, address.getAddress());
             Reached<Datagrams> reached = endpoint.reach(request, common.dialer()::datagrams);
             Runnable reset = () -> {
                 client.close();
@@ -90,7 +96,7 @@ final class UdpListener implements AutoCloseable {
             endpoint.carry(reached.replica(), reset, () -> {
                 if (!DatagramPump.join(client, reached.end(), idle)) {
                     // What the client sends next goes to another one.
-                    endpoint.failed(reached.replica());
+                    endpoint.failed(reached.replica(), request);
                 }
             });
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package network.mycelium.containers.network.wire;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
@@ -14,6 +15,8 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param source key of the service whose container the client is; may be empty
 /// @param machine whether the client is a process of the node itself
 /// @param client its address
+/// @param published whether the client connected to a published port
+/// @param peer the address of the replica that the client is, if it connected to the address of a replica
 public record Open(
         String service,
         String replica,
@@ -21,7 +24,9 @@ public record Open(
         boolean datagrams,
         String source,
         boolean machine,
-        InetSocketAddress client) {
+        InetSocketAddress client,
+        boolean published,
+        Optional<InetAddress> peer) {
     /// Bytes of a message of this protocol, at most.
     public static final int MAX = 2 << 10;
 
@@ -29,6 +34,18 @@ public record Open(
         if (port < 1 || port > 0xffff) {
             throw new IllegalArgumentException("Invalid port " + port);
         }
+    }
+
+    /// For a client of a service's own address.
+    public Open(
+            String service,
+            String replica,
+            int port,
+            boolean datagrams,
+            String source,
+            boolean machine,
+            InetSocketAddress client) {
+        this(service, replica, port, datagrams, source, machine, client, false, Optional.empty());
     }
 
     public byte[] toBytes() {
@@ -41,6 +58,10 @@ public record Open(
                 .varint(6, machine ? 1 : 0)
                 .bytes(7, client.getAddress().getAddress())
                 .varint(8, client.getPort());
+        if (published) {
+            out.varint(9, 1);
+        }
+        peer.ifPresent(address -> out.bytes(10, address.getAddress()));
         return out.toBytes();
     }
 
@@ -53,7 +74,9 @@ public record Open(
         long clientPort = 0;
         boolean datagrams = false;
         boolean machine = false;
+        boolean published = false;
         byte[] client = {};
+        byte[] peer = {};
         var in = new ProtoReader(message);
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
@@ -65,6 +88,8 @@ public record Open(
                 case 6 -> machine = in.varint() != 0;
                 case 7 -> client = in.bytes();
                 case 8 -> clientPort = in.varint() & 0xffffffffL;
+                case 9 -> published = in.varint() != 0;
+                case 10 -> peer = in.bytes();
                 default -> {}
             }
         }
@@ -73,9 +98,11 @@ public record Open(
         }
         try {
             var address = new InetSocketAddress(InetAddress.getByAddress(client), (int) clientPort);
-            return new Open(service, replica, (int) port, datagrams, source, machine, address);
+            Optional<InetAddress> own =
+                    peer.length == 0 ? Optional.empty() : Optional.of(InetAddress.getByAddress(peer));
+            return new Open(service, replica, (int) port, datagrams, source, machine, address, published, own);
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("Invalid client address of %d bytes".formatted(client.length), e);
+            throw new IllegalArgumentException("Invalid client address: expected 4 or 16 bytes", e);
         }
     }
 }
