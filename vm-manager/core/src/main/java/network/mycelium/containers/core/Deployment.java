@@ -145,6 +145,11 @@ public record Deployment(
                 .toList();
     }
 
+    /// Whether it has a port on the addresses of nodes.
+    public boolean publishes() {
+        return ports.stream().anyMatch(Port::isPublished);
+    }
+
     /// Whether it is a VM with a standby on a second node.
     public boolean hasCopy() {
         return machine.isPresent() && machine.get().ramBackup();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.spores.service.Instance;
+import network.mycelium.spores.service.Service;
 
 /// A container that serves, as its node tells all others.
 ///
@@ -13,10 +14,18 @@ import network.mycelium.spores.service.Instance;
 /// @param number which replica it is, from 1; 0 if that is not told
 /// @param revision of the deployment that it was made from; 0 if that is not told
 public record AnnouncedReplica(String node, String name, int number, long revision) {
-    private static final String NAME = "replica";
-    private static final String NUMBER = "number";
-    private static final String REVISION = "revision";
-    private static final String UID = "uid";
+    /// The protocol by which other nodes reach it.
+    public static final String PROTOCOL = "/mycelium/tcp/1";
+
+    static final String NAME = "replica";
+    static final String NUMBER = "number";
+    static final String REVISION = "revision";
+    static final String UID = "uid";
+
+    /// Its entry in the directory.
+    public static Service service(Deployment deployment, int number) {
+        return new Service(deployment.key(), PROTOCOL, attributes(deployment, number));
+    }
 
     /// What is told, as attributes of the service.
     public static Map<String, String> attributes(Deployment deployment, int number) {
@@ -54,7 +63,7 @@ public record AnnouncedReplica(String node, String name, int number, long revisi
     }
 
     /// Others are not believed to write numbers.
-    private static long number(Map<String, String> attributes, String name, int digits) {
+    static long number(Map<String, String> attributes, String name, int digits) {
         String text = attributes.getOrDefault(name, "");
         return text.matches("\\d{1,%d}".formatted(digits)) ? Long.parseLong(text) : 0;
     }

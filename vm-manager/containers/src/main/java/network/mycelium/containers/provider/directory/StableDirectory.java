@@ -6,7 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import network.mycelium.spores.service.Directory;
 import network.mycelium.spores.service.Health;
 import network.mycelium.spores.service.Instance;
@@ -15,12 +18,15 @@ import network.mycelium.spores.service.Service;
 import org.osgi.service.component.annotations.Component;
 
 /// The service directory, across reloads of its provider. Workloads that referred to the provider itself would stop
-/// with it. Registrations and watches are renewed when it returns; meanwhile nothing is found. Thread-safe.
+/// with it. Registrations and watches are renewed when it returns; meanwhile nothing is found. It also packs and unpacks
+/// the [Announcements] of replicas. Thread-safe.
 @Component(service = StableDirectory.class)
 public final class StableDirectory implements Directory {
     private static final Logger LOG = System.getLogger(StableDirectory.class.getName());
 
     private final Set<Entry> entries = new LinkedHashSet<>();
+    private final Announcements announcements = new Announcements(service -> add(new Registered(service)));
+    private final AtomicReference<PackedIndex> packed = new AtomicReference<>(new PackedIndex(List.of()));
     /// Null while there is none. Changed under the lock of this, which also guards the entries.
     private volatile Directory provider;
 
@@ -104,7 +110,17 @@ public final class StableDirectory implements Directory {
 
     @Override
     public Registration register(Service service) {
-        return add(new Registered(service));
+        return announcements.register(service);
+    }
+
+    /// Announces a replica that runs and is not ready. Only [#replicas] finds it.
+    public Registration registerUnready(Service replica) {
+        return announcements.registerUnready(replica);
+    }
+
+    /// Calls a listener after each change of packed replicas, which [#watch] does not report.
+    public AutoCloseable watchPacked(Runnable listener) {
+        return watch(PackedReplica.SERVICE, _ -> listener.run());
     }
 
     @Override
@@ -119,6 +135,22 @@ public final class StableDirectory implements Directory {
 
     @Override
     public List<Instance> find(String name) {
+        return replicas().apply(name).stream()
+                .filter(one -> one.health() != Health.CRITICAL)
+                .toList();
+    }
+
+    /// Looks up the replicas of many services. Those that are not ready are included, as critical.
+    public Function<String, List<Instance>> replicas() {
+        List<Instance> pages = registered(PackedReplica.SERVICE);
+        PackedIndex index = packed.updateAndGet(before -> before.of(pages));
+        // A replica is listed twice while its node moves it into a page, or replaces that page.
+        return name -> Stream.concat(registered(name).stream(), index.find(name).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<Instance> registered(String name) {
         return Optional.ofNullable(provider).map(now -> now.find(name)).orElse(List.of());
     }
 

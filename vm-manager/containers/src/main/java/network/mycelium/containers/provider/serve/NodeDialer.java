@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
+import network.mycelium.containers.provider.directory.AnnouncedReplica;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -16,7 +17,7 @@ import network.mycelium.libp2p.Stream;
 
 /// Opens streams to replicas on other nodes, on the connections that are there. Thread-safe.
 record NodeDialer(Host host) implements Dialer {
-    static final String PROTOCOL = "/mycelium/tcp/1";
+    static final String PROTOCOL = AnnouncedReplica.PROTOCOL;
 
     @Override
     public ByteStream open(String node, Duration limit) throws IOException {

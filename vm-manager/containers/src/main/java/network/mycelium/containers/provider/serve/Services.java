@@ -15,11 +15,15 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Endpoint.Selection;
 import network.mycelium.containers.network.ServiceView;
+import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.network.dns.Dns;
 import network.mycelium.containers.network.dns.DnsSettings;
 import network.mycelium.containers.network.endpoint.EndpointSettings;
@@ -31,13 +35,19 @@ import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.directory.StableDirectory;
 import network.mycelium.containers.provider.machine.MachineEngine;
 import network.mycelium.containers.provider.machine.MachineNetwork;
+import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.containers.provider.run.LocalDeployments;
 import network.mycelium.containers.provider.run.LocalReplica;
+import network.mycelium.containers.provider.serve.ServiceCatalog.Served;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.spores.service.Directory;
+import network.mycelium.spores.service.Instance;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -51,12 +61,17 @@ public final class Services {
     private static final Logger LOG = System.getLogger(Services.class.getName());
     /// Changes are told; this is for what nobody tells.
     private static final long LOOK_MILLIS = 1_000;
-
-    private record Served(Deployment deployment, ServiceView view) {}
+    /// The directory limits a node's watches. Further services are polled.
+    private static final int MAX_WATCHES = 500;
 
     private final Engine engine;
     private final LocalDeployments deployments;
-    private final Directory directory;
+    private final StableDirectory directory;
+    private final NetworkIdentity identity;
+    private final Tenants tenants;
+    private final ServiceCatalog catalog = new ServiceCatalog();
+    private final UnreadyReplicas unready;
+    private final PortProblems portProblems;
     private final Director director;
     private final Presence presence;
     private final Directed directed = new Directed();
@@ -77,6 +92,8 @@ public final class Services {
 
     private volatile Optional<Dns> names = Optional.empty();
     private volatile Optional<String> namesProblem = Optional.empty();
+    private volatile Optional<String> portsProblem = Optional.empty();
+    private volatile Optional<String> recordProblem = Optional.empty();
     private volatile Optional<String> machinesProblem = Optional.empty();
 
     @Activate
@@ -89,16 +106,23 @@ public final class Services {
             @Reference Director director,
             @Reference Presence presence,
             @Reference Statements statements,
+            @Reference NetworkIdentity identity,
+            @Reference Tenants tenants,
             @Reference Host host) {
         this.domain = config.domain();
         this.engine = engine;
         this.deployments = deployments;
         this.machines = machines;
         this.directory = directory;
+        this.identity = identity;
+        this.tenants = tenants;
+        this.unready = new UnreadyReplicas(directory::registerUnready);
+        this.portProblems = new PortProblems(directory);
         this.director = director;
         this.presence = presence;
         this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host));
         this.listening.add(deployments.listen(news::release));
+        this.listening.add(directory.watchPacked(news::release));
         this.listening.add(presence.listen(news::release));
         this.listening.add(statements.listen(statement -> news.release()));
         this.thread = Thread.ofVirtual().name("container-services").unstarted(this::run);
@@ -125,7 +149,7 @@ public final class Services {
                     named = domain;
                     names.ifPresent(Services::close);
                     names = names(gateway.get(), named);
-                    served.get().values().forEach(each -> names.ifPresent(dns -> dns.serve(each.view())));
+                    names.ifPresent(dns -> dns.serveOnly(all()));
                 }
                 try {
                     refresh(gateway.isPresent());
@@ -146,52 +170,51 @@ public final class Services {
     /// @return empty if this node runs no containers: it knows the services then, and has none of their addresses
     private Optional<InetAddress> gateway() throws InterruptedException {
         try {
-            return Optional.of(engine.parts().network().gateway());
+            NodeNetwork network = engine.parts().network();
+            endpoints.identify(network::replica);
+            serveAnyPort(network);
+            return Optional.of(network.gateway());
         } catch (UnfitException e) {
             LOG.log(Level.WARNING, "Services are unreachable from this node: {0}", e.getMessage());
             return Optional.empty();
         }
     }
 
+    private void serveAnyPort(NodeNetwork network) {
+        try {
+            endpoints.serveAnyPort(network.gateway(), ports -> network.divert(ports.tcp(), ports.udp()));
+        } catch (IOException e) {
+            String why = "this requires the kernel modules nft_tproxy, nft_socket and nft_fib_inet: " + e.getMessage();
+            portsProblem = Optional.of(why);
+            LOG.log(Level.WARNING, "Undeclared ports are unreachable from this node: {0}", why);
+        }
+    }
+
     private void refresh(boolean isReached) {
         presence();
-        Map<String, Served> now = new TreeMap<>();
         List<LocalReplica> local = deployments.replicas();
-        for (var each : directed.all(director.directives()).entrySet()) {
-            Deployment deployment = each.getValue();
-            if (!deployment.address().isEmpty()) {
-                if (deployment.machine().isPresent()) {
-                    watch(MachineNetwork.service(InetAddress.ofLiteral(deployment.address())));
-                }
-                watch(deployment.key());
-                ServiceView view = Views.of(
-                        deployment,
-                        wanted(deployment, each.getKey()),
-                        engine.node(),
-                        local,
-                        directory.find(deployment.key()),
-                        deployment.endpoint().selection() == Selection.LOAD_BASED
-                                ? NodeLoad.of(director.nodes())
-                                : Map.of());
-                now.put(deployment.key(), new Served(deployment, view));
-            }
-        }
-        Map<String, Served> before = served.getAndSet(Map.copyOf(now));
-        now.forEach((key, each) -> {
-            if (isReached
-                    && (!each.equals(before.get(key)) || endpoints.problems().containsKey(key))) {
-                if (each.deployment().machine().isEmpty()) {
-                    endpoints.serve(each.view());
-                }
-                names.ifPresent(dns -> dns.serve(each.view()));
-            }
-        });
+        Map<String, Served> now = catalog.update(facts(local));
+        Map<String, Served> before = served.get();
+        // First, because a new service may need their published ports.
         before.keySet().stream().filter(key -> !now.containsKey(key)).forEach(key -> {
             endpoints.drop(key);
-            names.ifPresent(dns -> dns.drop(key));
             close(watches.remove(key));
             close(watches.remove(MachineNetwork.service(before.get(key).view().address())));
         });
+        if (isReached) {
+            Set<String> failing = endpoints.problems().keySet();
+            now.forEach((key, each) -> {
+                if (!each.equals(before.get(key)) || failing.contains(key)) {
+                    serve(each);
+                }
+            });
+            if (!now.equals(before)) {
+                names.ifPresent(dns ->
+                        dns.serveOnly(now.values().stream().map(Served::view).toList()));
+            }
+        }
+        served.set(now);
+        announce(local);
         if (isReached) {
             lead(now.values().stream()
                     .map(Served::deployment)
@@ -200,8 +223,78 @@ public final class Services {
         }
     }
 
+    private void serve(Served service) {
+        Deployment deployment = service.deployment();
+        if (deployment.machine().isEmpty() && deployment.discovery().externalName().isEmpty()) {
+            endpoints.serve(service.view());
+        } else {
+            endpoints.drop(deployment.key());
+        }
+    }
+
+    private List<Views.Facts> facts(List<LocalReplica> local) {
+        Map<Directive, Deployment> all = directed.all(director.directives());
+        Map<String, List<LocalReplica>> here = local.stream()
+                .collect(Collectors.groupingBy(replica -> replica.deployment().key()));
+        List<NodeReport> nodes = all.values().stream().anyMatch(Services::needsReports) ? director.nodes() : List.of();
+        Map<String, Double> loads = NodeLoad.of(nodes);
+        Map<String, Set<String>> allowed = tenants.allowed();
+        Function<String, List<Instance>> announced = directory.replicas();
+        List<Views.Facts> facts = new ArrayList<>();
+        all.forEach((directive, deployment) -> {
+            if (deployment.address().isEmpty()) {
+                return;
+            }
+            String key = deployment.key();
+            boolean hasReplicas = !deployment.discovery().isService();
+            if (deployment.machine().isPresent()) {
+                watch(MachineNetwork.service(InetAddress.ofLiteral(deployment.address())));
+            }
+            if (hasReplicas) {
+                watch(key);
+            }
+            facts.add(new Views.Facts(
+                    deployment,
+                    wanted(deployment, directive),
+                    engine.node(),
+                    here.getOrDefault(key, List.of()),
+                    hasReplicas ? announced.apply(key) : List.of(),
+                    deployment.endpoint().selection() == Selection.LOAD_BASED ? loads : Map.of(),
+                    deployment.publishes() && isSelected(directive, nodes),
+                    Optional.ofNullable(allowed.get(deployment.namespace()))));
+        });
+        return facts;
+    }
+
+    private static boolean needsReports(Deployment deployment) {
+        return deployment.endpoint().selection() == Selection.LOAD_BASED
+                || (deployment.publishes() && !deployment.placement().roles().isEmpty());
+    }
+
+    private boolean isSelected(Directive directive, List<NodeReport> nodes) {
+        List<String> roles = nodes.stream()
+                .filter(node -> node.peer().equals(engine.node()))
+                .flatMap(node -> node.roles().stream())
+                .toList();
+        Map<String, String> labels =
+                identity.member(PeerId.parse(engine.node())).map(Member::labels).orElse(Map.of());
+        return directive.selector().selects(roles, labels, directive.selector().least());
+    }
+
+    private void announce(List<LocalReplica> local) {
+        try {
+            portProblems.report(endpoints.unpublished());
+            unready.update(local, System.nanoTime());
+            recordProblem = Optional.empty();
+        } catch (IllegalStateException e) {
+            recordProblem = Optional.of(e.getMessage());
+        }
+    }
+
     private void watch(String service) {
-        watches.computeIfAbsent(service, name -> directory.watch(name, found -> news.release()));
+        if (watches.size() < MAX_WATCHES) {
+            watches.computeIfAbsent(service, name -> directory.watch(name, found -> news.release()));
+        }
     }
 
     /// Virtual machines have the addresses of their services themselves.
@@ -281,7 +374,14 @@ public final class Services {
         Map<String, String> problems = new TreeMap<>(endpoints.problems());
         namesProblem.ifPresent(why -> problems.put("any name", why));
         machinesProblem.ifPresent(why -> problems.put("any VM", why));
+        portsProblem.ifPresent(why -> problems.put("any undeclared port", why));
+        recordProblem.ifPresent(why -> problems.put("any new replica", why));
         return problems;
+    }
+
+    /// Why nodes do not publish the ports of a deployment, by their peer IDs.
+    public Map<String, String> unpublished(Deployment deployment) {
+        return deployment.publishes() ? portProblems.of(deployment.key()) : Map.of();
     }
 
     /// By the services' keys.
@@ -310,6 +410,8 @@ public final class Services {
         thread.interrupt();
         thread.join();
         watches.values().forEach(Services::close);
+        unready.close();
+        portProblems.close();
         endpoints.close();
         names.ifPresent(Services::close);
     }

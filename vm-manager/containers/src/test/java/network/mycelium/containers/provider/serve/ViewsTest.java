@@ -31,6 +31,10 @@ class ViewsTest {
         return new LocalReplica(deployment, "web-1", 1, InetAddress.ofLiteral(address), serving, "id");
     }
 
+    private static ServiceView view(Deployment deployment, int wanted, String node, List<LocalReplica> local, List<Instance> told, Map<String, Double> loads) {
+        return Views.of(new Views.Facts(deployment, wanted, node, local, told, loads, true, Optional.empty()), List.of());
+    }
+
     @Test
     void replicas_have_the_weights_and_ports_that_their_deployment_gives_them() {
         Deployment db = Document.parse("""
@@ -43,7 +47,7 @@ class ViewsTest {
                 new Service(
                         "web.default", "/mycelium/tcp/1", Map.of("replica", "web-2", "number", "2", "revision", "2")),
                 Health.PASSING);
-        List<Replica> both = Views.of(db, 2, "here", List.of(local(db, "10.97.0.2", true)), List.of(told), Map.of())
+        List<Replica> both = view(db, 2, "here", List.of(local(db, "10.97.0.2", true)), List.of(told), Map.of())
                 .replicas();
         assertThat(both).extracting(Replica::weight).containsExactly(1, 5);
         assertThat(both.getFirst().operations()).contains("read", "write");
@@ -57,7 +61,7 @@ class ViewsTest {
                 new Service(
                         "web.default", "/mycelium/tcp/1", Map.of("replica", "web-2", "number", "2", "revision", "2")),
                 Health.PASSING);
-        ServiceView view = Views.of(WEB, 2, "here", List.of(local(WEB, "10.97.0.2", true)), List.of(told), Map.of());
+        ServiceView view = view(WEB, 2, "here", List.of(local(WEB, "10.97.0.2", true)), List.of(told), Map.of());
         assertThat(view.replicas()).extracting(Replica::name).containsExactly("web-1", "web-2");
         assertThat(view.replicas().getFirst().container()).isPresent();
         assertThat(view.replicas().getLast().address()).contains(InetAddress.ofLiteral("10.96.0.18"));
@@ -66,7 +70,7 @@ class ViewsTest {
 
     @Test
     void one_that_takes_anothers_place_is_not_reached_before_it_serves() {
-        ServiceView view = Views.of(
+        ServiceView view = view(
                 WEB,
                 1,
                 "here",
@@ -85,7 +89,7 @@ class ViewsTest {
                 .deployment();
         var told = new Instance(
                 OTHER, new Service("web.default", "/x", Map.of("uid", "4567cdef", "revision", "1")), Health.PASSING);
-        assertThat(Views.of(next, 1, "here", List.of(local(WEB, "10.97.0.2", true)), List.of(told), Map.of())
+        assertThat(view(next, 1, "here", List.of(local(WEB, "10.97.0.2", true)), List.of(told), Map.of())
                         .replicas())
                 .isEmpty();
     }
@@ -94,7 +98,7 @@ class ViewsTest {
     void what_others_tell_need_make_no_sense() {
         var told = new Instance(
                 OTHER, new Service("web.default", "/x", Map.of("number", "-1", "revision", "new")), Health.PASSING);
-        assertThat(Views.of(WEB, 1, "here", List.of(), List.of(told), Map.of()).replicas())
+        assertThat(view(WEB, 1, "here", List.of(), List.of(told), Map.of()).replicas())
                 .singleElement()
                 .satisfies(replica -> assertThat(replica.address()).isEmpty());
     }
@@ -103,7 +107,7 @@ class ViewsTest {
     void replicas_have_the_load_that_their_nodes_told() {
         var told = new Instance(OTHER, new Service("web.default", "/x", Map.of()), Health.PASSING);
         Map<String, Double> loads = NodeLoad.of(List.of(node(OTHER.toString(), "0.7"), node("here", "much")));
-        assertThat(Views.of(WEB, 2, "here", List.of(local(WEB, "10.97.0.2", true)), List.of(told), loads)
+        assertThat(view(WEB, 2, "here", List.of(local(WEB, "10.97.0.2", true)), List.of(told), loads)
                         .replicas())
                 .extracting(Replica::node, Replica::load)
                 .containsExactlyInAnyOrder(tuple(OTHER.toString(), 0.7), tuple("here", 0.0));

@@ -7,12 +7,21 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.ServiceView;
 
 /// Which revision serves where only one may.
 ///
 /// Threading: guarded by its [Chooser].
-final class Revisions {
+public final class Revisions {
     private long chosen = -1;
+
+    Revisions() {}
+
+    /// The ready replicas of the revision that a node would choose without knowing the past.
+    public static List<Replica> active(ServiceView service) {
+        return new Revisions()
+                .choose(service.replicas().stream().filter(Replica::serving).toList(), service.wanted());
+    }
 
     /// Goes to a newer revision once all wanted replicas of it serve, and leaves one when none of it serves: so a
     /// single

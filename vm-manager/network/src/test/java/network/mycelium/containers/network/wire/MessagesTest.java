@@ -31,6 +31,7 @@ class MessagesTest {
                     .with("Open.client")
                     .where("Open.port", RandomMessages.numbers(1, 0xffff))
                     .where("Open.client_port", RandomMessages.numbers(0, 0xffff))
+                    .where("Open.peer", RandomMessages.bytes(4))
                     .where("Open.client", RandomMessages.bytes(4));
             try {
                 Comparisons.check(SCHEMA.message("Open"), messages, random, Open::parse, Open::toBytes);
