@@ -16,6 +16,8 @@ import network.mycelium.identity.Rendezvous;
 
 /// Runs a component that has instances on three nodes at least, also where no instance is placed. There it stores what
 /// the instances need to start again elsewhere, such as images. A directive for the component as a whole replaces this.
+///
+/// An instance with the setting `loadOnSelectedNodes` also gets the component on every node that it selects.
 final class SpareNodes {
     private static final int NODES = 3;
 
@@ -28,7 +30,8 @@ final class SpareNodes {
         all.ofComponents().given().forEach(one -> components.remove(one.component()));
         List<Directive> here = components.values().stream()
                 .filter(one -> view.settled()
-                        && chosen(one.component(), view.living().values()).contains(view.self()))
+                        && (chosen(one.component(), view.living().values()).contains(view.self())
+                                || isRequested(one.component(), all.ofInstances(), view)))
                 .toList();
         Set<String> elsewhere = new TreeSet<>(outcome.elsewhere());
         here.forEach(one -> elsewhere.remove(one.component()));
@@ -39,6 +42,16 @@ final class SpareNodes {
                 outcome.courses(),
                 outcome.ignored(),
                 outcome.fenced());
+    }
+
+    private static boolean isRequested(String component, List<Directive> instances, NetworkView view) {
+        LiveMember self = view.living().get(view.self());
+        return self != null
+                && instances.stream()
+                        .filter(one -> one.component().equals(component) && self.isSelected(one))
+                        .flatMap(one -> one.settings().entrySet().stream())
+                        .anyMatch(setting -> setting.getKey().endsWith("/loadOnSelectedNodes")
+                                && setting.getValue().equals("true"));
     }
 
     /// Members that run the component come first, so a new member displaces none that has data.

@@ -3,6 +3,7 @@ package network.mycelium.containers.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// How clients find a service and its replicas.
 ///
@@ -25,6 +26,13 @@ public record Discovery(
     /// @param selector labels that a deployment in its namespace must have
     /// @param externalName a DNS name or IPv4 address
     public record Backends(List<String> targets, Map<String, String> selector, String externalName) {
+        /// Such as `blue,green` or `app=web`.
+        public String describe() {
+            return externalName
+                    + String.join(",", targets)
+                    + selector.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+        }
+
         /// @param namespace of the service
         public boolean includes(String namespace, Deployment other) {
             return other.namespace().equals(namespace)

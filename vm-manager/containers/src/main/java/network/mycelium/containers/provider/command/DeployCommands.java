@@ -165,10 +165,7 @@ public final class DeployCommands implements CommandGroup {
                 .toList();
         String name = "%s.svc.%s".formatted(deployment.key(), engine.domain());
         return new Shown(
-                places.isEmpty()
-                        ? "%s is deployed. It publishes no port.".formatted(deployment.instance())
-                        : "%s is reached at %s, from containers also as %s."
-                                .formatted(deployment.instance(), String.join(", ", places), name),
+                ServiceTables.reached(deployment, places, name),
                 Map.of(
                         "deployment",
                         deployment.instance(),

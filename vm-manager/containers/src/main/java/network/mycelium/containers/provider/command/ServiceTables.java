@@ -1,6 +1,8 @@
 package network.mycelium.containers.provider.command;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,19 +41,68 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
             int wanted = deployment.replicas() == Deployment.EVERYWHERE
                     ? director.placement(directive).size()
                     : deployment.replicas();
+            if (deployment.discovery().isService() && views.containsKey(deployment.key())) {
+                wanted = views.get(deployment.key()).wanted();
+            }
+            List<String> problems = new ArrayList<>(ReportedProblems.of(director, directive, nodes));
+            services.unpublished(deployment).forEach((node, why) -> problems.add(name(node) + ": " + why));
+            problems.addAll(missingTargets(deployment));
             table.row(
                     deployment.instance(),
                     deployment.address(),
-                    deployment.ports().stream()
-                            .map(port -> port.port() + (port.protocol() == Port.Protocol.UDP ? "/udp" : ""))
-                            .toList(),
+                    deployment.ports().stream().map(ServiceTables::port).toList(),
                     serving.size() + "/" + wanted,
-                    deployment.image().replaceFirst("@sha(256|512):.*", ""),
+                    source(deployment),
                     serving.stream().mapToLong(Replica::revision).max().orElse(deployment.revision()),
                     serving.stream().map(replica -> name(replica.node())).toList(),
-                    String.join("; ", ReportedProblems.of(director, directive, nodes)));
+                    String.join("; ", problems));
         }
         return table;
+    }
+
+    /// Where clients find a deployment.
+    ///
+    /// @param places its address with each port
+    /// @param name its DNS name
+    static String reached(Deployment deployment, List<String> places, String name) {
+        String external = deployment.discovery().externalName();
+        if (!external.isEmpty()) {
+            return "%s resolves to %s in containers.".formatted(name, external);
+        }
+        if (places.isEmpty()) {
+            return "%s is deployed. It declares no port.".formatted(deployment.instance());
+        }
+        List<String> published = deployment.ports().stream()
+                .filter(Port::isPublished)
+                .map(Port::publication)
+                .toList();
+        return "%s is reached at %s, from containers also as %s."
+                        .formatted(deployment.instance(), String.join(", ", new LinkedHashSet<>(places)), name)
+                + (published.isEmpty()
+                        ? ""
+                        : " Each selected node publishes %s.".formatted(String.join(", ", published)));
+    }
+
+    /// Such as `80`, `53/udp` or `8080->80`.
+    private static String port(Port port) {
+        return (port.isPublished() ? port.publication().replace("/udp", "") + "->" : "")
+                + port.port()
+                + (port.protocol() == Port.Protocol.UDP ? "/udp" : "");
+    }
+
+    /// The image, or what a service document stands for.
+    private static String source(Deployment deployment) {
+        return deployment
+                .discovery()
+                .backends()
+                .map(backends -> "service for " + backends.describe())
+                .orElseGet(() -> deployment.image().replaceFirst("@sha(256|512):.*", ""));
+    }
+
+    private List<String> missingTargets(Deployment service) {
+        return services.isWithoutTargets(service)
+                ? List.of("no deployment in the namespace %s matches".formatted(service.namespace()))
+                : List.of();
     }
 
     /// A row for each replica, and one for each reason why a replica is missing.
@@ -77,6 +128,10 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                 problems.getOrDefault(replica.node(), "")));
         replicas.forEach(replica -> problems.remove(replica.node()));
         problems.forEach((node, why) -> table.row("", name(node), Optional.empty(), "no", deployment.revision(), why));
+        services.unpublished(deployment)
+                .forEach((node, why) -> table.row("", name(node), Optional.empty(), "no", deployment.revision(), why));
+        missingTargets(deployment)
+                .forEach(why -> table.row("", "", Optional.empty(), "no", deployment.revision(), why));
         director.shortfall(directive)
                 .forEach(why -> table.row("", "", Optional.empty(), "no", deployment.revision(), why));
         return table;

@@ -7,7 +7,6 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Discovery;
-import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.PublishedPorts;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
@@ -39,8 +38,7 @@ record DeploymentAddresses(ServiceAddresses range, Supplier<List<Deployment>> de
         if (deployment.publishes()) {
             PublishedPorts.check(deployment, deployed.get());
         }
-        List<String> blocks =
-                before.map(old -> old.discovery().addressBlocks()).orElse(List.of());
+        List<String> blocks = before.map(old -> old.discovery().addressBlocks()).orElse(List.of());
         // The network may double before a deployment on all nodes runs out of addresses.
         int replicas = deployment.replicas() == Deployment.EVERYWHERE
                 ? Math.min(2 * nodes.getAsInt(), MOST_REPLICAS)

@@ -139,7 +139,7 @@ public final class DeploymentDirectives {
         Deployment old = before.map(Document::deployment).orElse(null);
         Document wanted = Document.of(
                 before.isEmpty() || whole ? fields : merged(before.get().fields(), fields));
-        wanted = wanted.with("address", old == null ? address(wanted.deployment()) : old.address())
+        wanted = wanted.with("address", old == null ? addresses().choose(wanted.deployment()) : old.address())
                 .with("uid", old == null ? uid() : old.uid())
                 .with("revision", old == null ? 1 : old.revision());
         return old == null || wanted.deployment().container().equals(old.container())
@@ -194,15 +194,26 @@ public final class DeploymentDirectives {
         return merged;
     }
 
-    private String address(Deployment deployment) {
-        List<String> taken = all().values().stream()
-                .map(each -> document(each).deployment().address())
-                .toList();
-        return addresses.choose(deployment.key(), taken);
+    private DeploymentAddresses addresses() {
+        return new DeploymentAddresses(
+                addresses,
+                () -> all().values().stream()
+                        .map(each -> document(each).deployment())
+                        .toList(),
+                () -> director.nodes().size());
     }
 
     /// What is to be signed for it. If containers change that run now, they do so in waves.
-    public Directive directive(Document document) {
+    ///
+    /// @throws IllegalArgumentException if another deployment publishes one of its ports
+    public Directive directive(Document wanted) {
+        Optional<Directive> present =
+                Optional.ofNullable(all().get(wanted.deployment().instance()));
+        return assigned(
+                addresses().assign(wanted, present.map(each -> document(each).deployment())));
+    }
+
+    private Directive assigned(Document document) {
         Deployment deployment = document.deployment();
         Placement placement = deployment.placement();
         Directive before = all().get(deployment.instance());
@@ -222,7 +233,7 @@ public final class DeploymentDirectives {
                         0,
                         Instant.EPOCH,
                         List.of(),
-                        Map.of(Directed.setting(deployment.instance()), document.text()),
+                        Directed.settings(document),
                         // The nodes of a VM take its fences themselves.
                         deployment.singleton() && !deployment.hasOwnFence() ? Once.FENCED : Once.NO)
                 .of(

@@ -12,6 +12,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Discovery;
 import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.document.Document;
@@ -36,6 +37,7 @@ public final class DeploymentParts implements DesiredKind {
             NAME,
             NAMESPACE,
             "address",
+            Discovery.ADDRESS_BLOCKS,
             "uid",
             "revision",
             Document.IMAGE_VOLUMES,

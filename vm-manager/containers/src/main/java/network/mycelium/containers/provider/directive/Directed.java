@@ -28,6 +28,14 @@ public final class Directed {
         return PID + instance + KEY;
     }
 
+    /// The settings of a deployment's directive. Published ports need this component on every selected node.
+    public static Map<String, String> settings(Document document) {
+        String instance = document.deployment().instance();
+        return document.deployment().publishes()
+                ? Map.of(setting(instance), document.text(), PID + instance + "/loadOnSelectedNodes", "true")
+                : Map.of(setting(instance), document.text());
+    }
+
     /// What a directive deploys; empty if it is not about a deployment, or takes one away.
     public static Optional<String> document(Directive directive) {
         return directive.component().equals(COMPONENT) && !directive.instance().isEmpty()

@@ -3,6 +3,7 @@ package network.mycelium.containers.provider.driver;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
+import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
@@ -89,7 +91,8 @@ public final class ContainerDriver implements RuntimeDriver {
             String id = Specs.id(deployment, number);
             Held held = ends.add(context.interruptibly(() -> hold(deployment, image.layers())));
             Handed handed = ends.add(values.hand(deployment, id, changed));
-            Attachment place = ends.add(parts.network().attach(id));
+            Attachment place = ends.add(parts.network()
+                    .attach(id, ServiceAddresses.ofReplica(deployment, number).map(InetAddress::ofLiteral)));
             ReplicaFiles files = ends.add(ReplicaFiles.of(engine.home(), id));
             List<Mount> common = new ArrayList<>(files.names(deployment, number, place, engine.domain()));
             common.addAll(handed.mounts());

@@ -70,7 +70,7 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
         });
         String hostname = Specs.hostname(deployment, number);
         String alias = hostname.contains(".") ? " " + hostname.substring(0, hostname.indexOf('.')) : "";
-        return text + "%s %s%s\n".formatted(place.address().getHostAddress(), hostname, alias);
+        return text + "%s %s%s\n".formatted(place.own().getHostAddress(), hostname, alias);
     }
 
     /// Appends the host's search domains to the `search` line, as far as they fit.

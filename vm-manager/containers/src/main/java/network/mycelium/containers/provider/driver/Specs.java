@@ -160,7 +160,7 @@ public final class Specs {
         environment.put("MYCELIUM_REPLICA", deployment.replicaName(around.number()));
         environment.put("MYCELIUM_NODE", around.node());
         // What gossips its own address needs one that holds on every node.
-        ServiceAddresses.ofReplica(deployment.address(), around.number())
+        ServiceAddresses.ofReplica(deployment, around.number())
                 .ifPresent(address -> environment.put("MYCELIUM_ADDRESS", address));
         environment.putAll(program.environment());
         environment.putAll(around.given());

@@ -10,4 +10,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(description = "What runs, as JSON; `mycelium deploy` makes it")
     String document();
+
+    @AttributeDefinition(description = "Whether selected nodes without a replica load the component to publish ports")
+    boolean loadOnSelectedNodes() default false;
 }

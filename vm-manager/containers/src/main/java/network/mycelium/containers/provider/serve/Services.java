@@ -15,13 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
-import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Endpoint.Selection;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.network.dns.Dns;
@@ -31,23 +26,17 @@ import network.mycelium.containers.network.endpoint.Endpoints;
 import network.mycelium.containers.provider.ContainersConfig;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.directory.StableDirectory;
 import network.mycelium.containers.provider.machine.MachineEngine;
-import network.mycelium.containers.provider.machine.MachineNetwork;
 import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.containers.provider.run.LocalDeployments;
 import network.mycelium.containers.provider.run.LocalReplica;
 import network.mycelium.containers.provider.serve.ServiceCatalog.Served;
-import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
-import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.spores.service.Directory;
-import network.mycelium.spores.service.Instance;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -61,20 +50,14 @@ public final class Services {
     private static final Logger LOG = System.getLogger(Services.class.getName());
     /// Changes are told; this is for what nobody tells.
     private static final long LOOK_MILLIS = 1_000;
-    /// The directory limits a node's watches. Further services are polled.
-    private static final int MAX_WATCHES = 500;
 
     private final Engine engine;
     private final LocalDeployments deployments;
-    private final StableDirectory directory;
-    private final NetworkIdentity identity;
-    private final Tenants tenants;
+    private final ServiceFacts facts;
     private final ServiceCatalog catalog = new ServiceCatalog();
     private final UnreadyReplicas unready;
     private final PortProblems portProblems;
-    private final Director director;
     private final Presence presence;
-    private final Directed directed = new Directed();
     private final MachineEngine machines;
     private final Endpoints endpoints;
     private final List<AutoCloseable> listening = new ArrayList<>();
@@ -84,7 +67,6 @@ public final class Services {
     /// As they are served now, by their keys.
     private final AtomicReference<Map<String, Served>> served = new AtomicReference<>(Map.of());
     /// Of this thread alone.
-    private final Map<String, AutoCloseable> watches = new HashMap<>();
     private final Set<String> lost = new HashSet<>();
 
     /// What names end with, as it is wanted.
@@ -113,12 +95,9 @@ public final class Services {
         this.engine = engine;
         this.deployments = deployments;
         this.machines = machines;
-        this.directory = directory;
-        this.identity = identity;
-        this.tenants = tenants;
+        this.facts = new ServiceFacts(engine.node(), director, directory, identity, tenants, news::release);
         this.unready = new UnreadyReplicas(directory::registerUnready);
         this.portProblems = new PortProblems(directory);
-        this.director = director;
         this.presence = presence;
         this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host));
         this.listening.add(deployments.listen(news::release));
@@ -182,9 +161,11 @@ public final class Services {
 
     private void serveAnyPort(NodeNetwork network) {
         try {
-            endpoints.serveAnyPort(network.gateway(), ports -> network.divert(ports.tcp(), ports.udp()));
+            endpoints.serveAnyPort(network.proxy());
+            network.redirect();
         } catch (IOException e) {
-            String why = "this requires the kernel modules nft_tproxy, nft_socket and nft_fib_inet: " + e.getMessage();
+            String why = e.getMessage()
+                    + " (this requires the kernel modules nft_socket, nft_fib_inet and nf_conntrack_netlink)";
             portsProblem = Optional.of(why);
             LOG.log(Level.WARNING, "Undeclared ports are unreachable from this node: {0}", why);
         }
@@ -193,14 +174,10 @@ public final class Services {
     private void refresh(boolean isReached) {
         presence();
         List<LocalReplica> local = deployments.replicas();
-        Map<String, Served> now = catalog.update(facts(local));
+        Map<String, Served> now = catalog.update(facts.read(local));
         Map<String, Served> before = served.get();
         // First, because a new service may need their published ports.
-        before.keySet().stream().filter(key -> !now.containsKey(key)).forEach(key -> {
-            endpoints.drop(key);
-            close(watches.remove(key));
-            close(watches.remove(MachineNetwork.service(before.get(key).view().address())));
-        });
+        before.keySet().stream().filter(key -> !now.containsKey(key)).forEach(endpoints::drop);
         if (isReached) {
             Set<String> failing = endpoints.problems().keySet();
             now.forEach((key, each) -> {
@@ -225,60 +202,12 @@ public final class Services {
 
     private void serve(Served service) {
         Deployment deployment = service.deployment();
-        if (deployment.machine().isEmpty() && deployment.discovery().externalName().isEmpty()) {
+        if (deployment.machine().isEmpty()
+                && deployment.discovery().externalName().isEmpty()) {
             endpoints.serve(service.view());
         } else {
             endpoints.drop(deployment.key());
         }
-    }
-
-    private List<Views.Facts> facts(List<LocalReplica> local) {
-        Map<Directive, Deployment> all = directed.all(director.directives());
-        Map<String, List<LocalReplica>> here = local.stream()
-                .collect(Collectors.groupingBy(replica -> replica.deployment().key()));
-        List<NodeReport> nodes = all.values().stream().anyMatch(Services::needsReports) ? director.nodes() : List.of();
-        Map<String, Double> loads = NodeLoad.of(nodes);
-        Map<String, Set<String>> allowed = tenants.allowed();
-        Function<String, List<Instance>> announced = directory.replicas();
-        List<Views.Facts> facts = new ArrayList<>();
-        all.forEach((directive, deployment) -> {
-            if (deployment.address().isEmpty()) {
-                return;
-            }
-            String key = deployment.key();
-            boolean hasReplicas = !deployment.discovery().isService();
-            if (deployment.machine().isPresent()) {
-                watch(MachineNetwork.service(InetAddress.ofLiteral(deployment.address())));
-            }
-            if (hasReplicas) {
-                watch(key);
-            }
-            facts.add(new Views.Facts(
-                    deployment,
-                    wanted(deployment, directive),
-                    engine.node(),
-                    here.getOrDefault(key, List.of()),
-                    hasReplicas ? announced.apply(key) : List.of(),
-                    deployment.endpoint().selection() == Selection.LOAD_BASED ? loads : Map.of(),
-                    deployment.publishes() && isSelected(directive, nodes),
-                    Optional.ofNullable(allowed.get(deployment.namespace()))));
-        });
-        return facts;
-    }
-
-    private static boolean needsReports(Deployment deployment) {
-        return deployment.endpoint().selection() == Selection.LOAD_BASED
-                || (deployment.publishes() && !deployment.placement().roles().isEmpty());
-    }
-
-    private boolean isSelected(Directive directive, List<NodeReport> nodes) {
-        List<String> roles = nodes.stream()
-                .filter(node -> node.peer().equals(engine.node()))
-                .flatMap(node -> node.roles().stream())
-                .toList();
-        Map<String, String> labels =
-                identity.member(PeerId.parse(engine.node())).map(Member::labels).orElse(Map.of());
-        return directive.selector().selects(roles, labels, directive.selector().least());
     }
 
     private void announce(List<LocalReplica> local) {
@@ -288,12 +217,6 @@ public final class Services {
             recordProblem = Optional.empty();
         } catch (IllegalStateException e) {
             recordProblem = Optional.of(e.getMessage());
-        }
-    }
-
-    private void watch(String service) {
-        if (watches.size() < MAX_WATCHES) {
-            watches.computeIfAbsent(service, name -> directory.watch(name, found -> news.release()));
         }
     }
 
@@ -324,12 +247,6 @@ public final class Services {
             LOG.log(Level.WARNING, "DNS is unavailable to this node's containers: {0}", e.getMessage());
             return Optional.empty();
         }
-    }
-
-    private int wanted(Deployment deployment, Directive directive) {
-        return deployment.replicas() == Deployment.EVERYWHERE
-                ? director.placement(directive).size()
-                : deployment.replicas();
     }
 
     /// Replicas on nodes that are not heard are skipped at once.
@@ -379,6 +296,15 @@ public final class Services {
         return problems;
     }
 
+    /// Whether it is a service document that matches no deployment.
+    public boolean isWithoutTargets(Deployment service) {
+        Served one = served.get().get(service.key());
+        return service.discovery().isService()
+                && service.discovery().externalName().isEmpty()
+                && one != null
+                && one.targets().isEmpty();
+    }
+
     /// Why nodes do not publish the ports of a deployment, by their peer IDs.
     public Map<String, String> unpublished(Deployment deployment) {
         return deployment.publishes() ? portProblems.of(deployment.key()) : Map.of();
@@ -394,7 +320,7 @@ public final class Services {
         return endpoints.bytes();
     }
 
-    private static void close(AutoCloseable one) {
+    static void close(AutoCloseable one) {
         Optional.ofNullable(one).ifPresent(there -> {
             try {
                 there.close();
@@ -409,7 +335,7 @@ public final class Services {
         listening.forEach(Services::close);
         thread.interrupt();
         thread.join();
-        watches.values().forEach(Services::close);
+        facts.close();
         unready.close();
         portProblems.close();
         endpoints.close();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +27,8 @@ public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeNetwork.class.getName());
     private static final Path NAMESPACES = Path.of("/run/netns");
     private static final String FORWARDING = "/proc/sys/net/ipv4/ip_forward";
+    /// Unassigned, and fixed, so that the kernel's tracked UDP flows still arrive after a restart of the node.
+    private static final int PROXY_PORT = 4;
     private static final String FORWARDED = "forwarding-was-off";
     /// What stands at a container's cable, so that the next process knows it.
     private static final Pattern CABLE = Pattern.compile("\\\\\\s+alias mycelium (\\S+) ([0-9.]+)(?: ([0-9.]+))?");
@@ -42,9 +42,9 @@ public final class NodeNetwork implements AutoCloseable {
     /// The addresses of replicas, by those of their containers on the bridge.
     private final Map<InetAddress, InetAddress> replicas = new ConcurrentHashMap<>();
 
-    private final String mac;
+    private final Cables cables;
     private volatile NetworkSettings settings;
-    private String diversion = "";
+    private String redirection = "";
     private int last = 1;
 
     /// Makes it, or takes over what is there.
@@ -80,7 +80,7 @@ public final class NodeNetwork implements AutoCloseable {
                         "link add %s address %s type bridge".formatted(names.bridge(), Names.mac(gateway())),
                         "link set %s addrgenmode none".formatted(names.bridge()));
             }
-            mac = pinMac();
+            cables = new Cables(tools, names, rules, pinMac());
             bridge();
             forward();
             find();
@@ -126,16 +126,21 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private synchronized void rule() throws IOException {
-        tools.nft(rules.none() + rules.all(range, settings) + diversion + known());
+        tools.nft(rules.none() + rules.all(range, settings) + redirection + known());
     }
 
-    /// Diverts the traffic for all ports of services and replicas that have no listener, to ports of the [#gateway].
+    /// Where the proxy receives the traffic of undeclared ports.
+    public InetSocketAddress proxy() {
+        return new InetSocketAddress(gateway(), PROXY_PORT);
+    }
+
+    /// Redirects all ports of services and replicas that have no listener to the [#proxy].
     ///
     /// @throws IOException if the kernel lacks the modules for that
-    public synchronized void divert(int tcp, int udp) throws IOException {
-        String wanted = rules.diversion(settings.services(), gateway(), tcp, udp);
+    public synchronized void redirect() throws IOException {
+        String wanted = rules.redirection(settings.services(), proxy());
         tools.nft(wanted);
-        diversion = wanted;
+        redirection = wanted;
     }
 
     /// The replica address of the container with an address on the bridge. Does not block.
@@ -154,8 +159,8 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void find() throws IOException {
-        String cables = tools.ip("-o", "link", "show", "master", names.bridge());
-        for (String line : cables.lines().toList()) {
+        String links = tools.ip("-o", "link", "show", "master", names.bridge());
+        for (String line : links.lines().toList()) {
             Matcher cable = CABLE.matcher(line);
             if (cable.find()) {
                 add(
@@ -165,14 +170,9 @@ public final class NodeNetwork implements AutoCloseable {
             }
         }
         if (!replicas.isEmpty()) {
-            tools.ip(List.of(), replicas.keySet().stream().map(this::neighbour).toArray(String[]::new));
+            tools.ip(
+                    List.of(), replicas.keySet().stream().map(cables::neighbour).toArray(String[]::new));
         }
-    }
-
-    /// A container that has only its replica's address cannot take part in ARP.
-    private String neighbour(InetAddress address) {
-        return "neigh replace %s lladdr %s dev %s nud permanent"
-                .formatted(address.getHostAddress(), Names.mac(address), names.bridge());
     }
 
     private String known() {
@@ -240,66 +240,13 @@ public final class NodeNetwork implements AutoCloseable {
     public Attachment attach(String container, Optional<InetAddress> replica) throws IOException {
         detach(container);
         Attachment attachment = reserve(container, replica);
-        String namespace = names.namespace(container);
-        String cable = names.cable(container);
-        String address = attachment.address().getHostAddress();
-        // The rule needs no cable, and each of these processes takes its time.
-        try (var beside = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<?> known = beside.submit(() -> {
-                tools.nft(rules.know(cable, attachment.address()));
-                return null;
-            });
-            tools.ip(
-                    List.of(),
-                    "netns add " + namespace,
-                    "link add %s type veth peer name eth0 address %s netns %s"
-                            .formatted(cable, Names.mac(attachment.address()), namespace),
-                    "link set %s master %s alias \"mycelium %s %s%s\""
-                            .formatted(
-                                    cable,
-                                    names.bridge(),
-                                    container,
-                                    address,
-                                    replica.map(own -> " " + own.getHostAddress())
-                                            .orElse("")),
-                    "link set %s type bridge_slave isolated on".formatted(cable),
-                    "link set %s up".formatted(cable),
-                    neighbour(attachment.address()));
-            Future<?> translated = beside.submit(() -> {
-                if (replica.isPresent()) {
-                    tools.run(
-                            Rules.translation(attachment.address(), replica.get()),
-                            List.of("ip", "netns", "exec", namespace, "nft", "-f", "-"));
-                }
-                return null;
-            });
-            String gateway = gateway().getHostAddress();
-            tools.ip(
-                    List.of("-n", namespace),
-                    "link set lo up",
-                    "addr add %s/%d dev eth0"
-                            .formatted(attachment.own().getHostAddress(), replica.isPresent() ? 32 : range.prefix()),
-                    "link set eth0 up",
-                    "neigh replace %s lladdr %s dev eth0 nud permanent".formatted(gateway, mac),
-                    "route add default via %s dev eth0 onlink".formatted(gateway));
-            await(translated);
-            await(known);
+        try {
+            cables.connect(attachment, range);
             return attachment;
         } catch (IOException | RuntimeException e) {
             // Nothing is under way any more: what was made is seen, and removed.
             detach(container);
             throw e;
-        }
-    }
-
-    private static void await(Future<?> step) throws IOException {
-        try {
-            step.get();
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while attaching a container to the network", e);
         }
     }
 

@@ -1,6 +1,7 @@
 package network.mycelium.containers.network.bridge;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
 /// The rules of a node's network, for `nft`.
 ///
@@ -69,32 +70,28 @@ record Rules(String name, String cables, String machines) {
                 .replace("OUTWARD", settings.outward() ? "accept" : "drop");
     }
 
-    /// Diverts traffic for a service or replica to the node's proxy, unless a socket is bound to its very destination.
-    /// The addresses of VMs are not local. The chain runs after that which redirects their DNS queries.
-    String diversion(Subnet services, InetAddress proxy, int tcp, int udp) {
+    /// Redirects what containers and VMs send to a service or replica to the node's proxy, unless a socket is bound to
+    /// that very destination. The addresses of VMs are not local. TPROXY would lose its socket in `br_netfilter`.
+    String redirection(Subnet services, InetSocketAddress proxy) {
         return """
                 table inet NAME {
-                  chain divert {
-                  }
                   chain ports {
-                    type filter hook prerouting priority -90;
+                    type nat hook prerouting priority -90;
                   }
                 }
                 flush chain inet NAME ports
-                flush chain inet NAME divert
                 table inet NAME {
-                  chain divert {
-                    socket wildcard 0 accept
-                    meta l4proto tcp tproxy ip to PROXY:%d accept
-                    meta l4proto udp tproxy ip to PROXY:%d accept
-                  }
                   chain ports {
-                    ip daddr %s iifname { "lo", "NAME", "%s" } ct direction original fib daddr type local jump divert
+                    iifname != { "NAME", "MACHINES" } accept
+                    ip daddr != SERVICES accept
+                    socket wildcard 0 accept
+                    meta nfproto ipv4 meta l4proto { tcp, udp } fib daddr type local dnat ip to PROXY
                   }
                 }
-                """.formatted(tcp, udp, services, machines)
-                .replace("NAME", name)
-                .replace("PROXY", proxy.getHostAddress());
+                """.replace("NAME", name)
+                .replace("MACHINES", machines)
+                .replace("SERVICES", services.toString())
+                .replace("PROXY", proxy.getAddress().getHostAddress() + ":" + proxy.getPort());
     }
 
     /// For the namespace of a container that has the address of its replica. That address is local on the host, and

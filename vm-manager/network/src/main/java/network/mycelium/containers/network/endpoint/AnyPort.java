@@ -1,90 +1,64 @@
 package network.mycelium.containers.network.endpoint;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.HashMap;
 import java.util.Map;
-import network.mycelium.containers.network.pump.TransparentSockets;
+import java.util.Optional;
+import network.mycelium.containers.network.ServicePort.Protocol;
+import network.mycelium.containers.network.pump.Closing;
+import network.mycelium.containers.network.pump.Conntrack;
 
-/// Serves the ports of services and replicas that have no listener of their own. The kernel diverts their traffic here,
-/// and keeps its destination (TPROXY).
+/// Serves the ports of services and replicas that have no listener of their own. The kernel redirects their traffic to
+/// one port, and remembers its destination.
 ///
 /// Threading: thread-safe.
 final class AnyPort implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(AnyPort.class.getName());
-    /// Each has a buffer of 64 KiB.
-    private static final int MAX_UDP_PORTS = 1_024;
+    private static final int MAX_UDP_CLIENTS = 8_192;
 
     private final Common common;
-    private final Entrance.Lookup entrances;
+    private final InetSocketAddress address;
+    private final Map<String, ServiceEndpoint> services;
+    private final Conntrack conntrack;
     private final TcpListener connections;
-    private final TransparentSockets.Receiver datagrams;
-    /// Replies must come from the address that the client sent to, so each destination in use has a socket.
-    private final Map<InetSocketAddress, UdpListener> ports = new HashMap<>();
+    private final UdpListener datagrams;
 
-    AnyPort(Common common, InetAddress address, Entrance.Lookup entrances) throws IOException {
+    AnyPort(Common common, InetSocketAddress address, Map<String, ServiceEndpoint> services) throws IOException {
         this.common = common;
-        this.entrances = entrances;
-        connections = new TcpListener(common, new InetSocketAddress(address, 0), entrances);
+        this.address = address;
+        this.services = services;
+        conntrack = new Conntrack();
+        TcpListener opened = null;
         try {
-            TransparentSockets.acceptAnyDestination(connections.address());
-            datagrams = new TransparentSockets.Receiver(address, this::receive);
+            // Fails if the kernel cannot be asked.
+            conntrack.destination(Protocol.TCP, address, address);
+            opened = new TcpListener(common, address, client -> entrance(Protocol.TCP, client));
+            datagrams = new UdpListener(common, address, client -> entrance(Protocol.UDP, client), MAX_UDP_CLIENTS);
         } catch (IOException e) {
-            connections.close();
+            Optional.ofNullable(opened).ifPresent(TcpListener::close);
+            conntrack.close();
             throw e;
         }
+        connections = opened;
     }
 
-    Endpoints.Diversion diversion() {
-        return new Endpoints.Diversion(connections.address().getPort(), datagrams.port());
-    }
-
-    private synchronized void receive(InetSocketAddress from, InetSocketAddress to, byte[] datagram) {
-        try {
-            UdpListener listener = ports.get(to);
-            if (listener == null) {
-                if (ports.size() >= MAX_UDP_PORTS) {
-                    throw new IOException("%d undeclared UDP ports are in use".formatted(MAX_UDP_PORTS));
-                }
-                entrances.at(to);
-                listener = new UdpListener(common, to, entrances);
-                ports.put(to, listener);
-            }
-            listener.offer(from, datagram);
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Dropped a datagram to {0}: {1}", to, e.getMessage());
-        }
-    }
-
-    /// Frees a UDP port that has been declared.
-    synchronized void release(InetSocketAddress address) {
-        UdpListener listener = ports.remove(address);
-        if (listener != null) {
-            listener.close();
-        }
-    }
-
-    /// Closes the UDP ports that have no client.
-    synchronized void expire() {
-        ports.values().removeIf(listener -> {
-            boolean idle = listener.isIdle();
-            if (idle) {
-                listener.close();
-            }
-            return idle;
-        });
+    private Entrance entrance(Protocol protocol, InetSocketAddress client) throws IOException {
+        InetSocketAddress wanted = conntrack
+                .destination(protocol, address, client)
+                .orElseThrow(() -> new IOException("The destination of %s is unknown".formatted(client)));
+        InetAddress host = wanted.getAddress();
+        ServiceEndpoint endpoint = common.addresses()
+                .owner(host)
+                .map(services::get)
+                .orElseThrow(() -> new IOException("No service has the address " + host.getHostAddress()));
+        boolean isService = host.equals(endpoint.service().address());
+        return new Entrance(endpoint, wanted.getPort(), isService ? Optional.empty() : Optional.of(host), false);
     }
 
     @Override
     public void close() {
         connections.close();
         datagrams.close();
-        synchronized (this) {
-            ports.values().forEach(UdpListener::close);
-            ports.clear();
-        }
+        Closing.quietly(conntrack::close);
     }
 }

@@ -3,7 +3,6 @@ package network.mycelium.containers.network.endpoint;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -20,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
 import network.mycelium.containers.network.Exposure.Publication;
@@ -57,20 +55,11 @@ public final class Endpoints implements AutoCloseable {
         PUBLISHED
     }
 
-    /// The local ports to which the kernel must divert the traffic of all undeclared ports.
-    public record Diversion(int tcp, int udp) {}
-
-    /// Has the kernel divert that traffic.
-    public interface Diverter {
-        void divert(Diversion diversion) throws IOException;
-    }
-
     private final Common common;
     private final Map<String, ServiceEndpoint> services = new ConcurrentHashMap<>();
     private final Map<String, Map<Binding, AutoCloseable>> listeners = new HashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
     private final Map<String, String> unpublished = new ConcurrentHashMap<>();
-    private final Supplier<Set<InetAddress>> hostAddresses;
     private final Set<String> lost = new HashSet<>();
     private final Inbound inbound;
     private final ControlLoop loop =
@@ -80,12 +69,6 @@ public final class Endpoints implements AutoCloseable {
     private Optional<AnyPort> anyPort = Optional.empty();
 
     public Endpoints(EndpointSettings settings, Dialer remote) {
-        this(settings, remote, HostAddresses::now);
-    }
-
-    /// @param hostAddresses gives the addresses at which ports are published
-    Endpoints(EndpointSettings settings, Dialer remote, Supplier<Set<InetAddress>> hostAddresses) {
-        this.hostAddresses = hostAddresses;
         common = new Common(
                 settings,
                 new ReplicaDialer(settings, remote),
@@ -106,7 +89,6 @@ public final class Endpoints implements AutoCloseable {
     }
 
     private synchronized void listenAgain() {
-        anyPort.ifPresent(AnyPort::expire);
         Set<String> again = new HashSet<>(problems.keySet());
         services.forEach((key, endpoint) -> {
             if (isPublishedHere(endpoint.service())) {
@@ -114,7 +96,7 @@ public final class Endpoints implements AutoCloseable {
             }
         });
         // A host gains and loses addresses, as by DHCP or a floating IP.
-        host = again.isEmpty() ? Set.of() : hostAddresses.get();
+        host = again.isEmpty() ? Set.of() : HostAddresses.now();
         again.stream().map(services::get).forEach(endpoint -> listen(endpoint, places(endpoint.service())));
     }
 
@@ -131,27 +113,14 @@ public final class Endpoints implements AutoCloseable {
 
     /// Serves the undeclared ports of all services and replicas too. Call it once.
     ///
-    /// @param address a local one, where the diverted traffic is received
-    /// @throws IOException if the kernel cannot divert it; declared ports still work
-    public synchronized void serveAnyPort(InetAddress address, Diverter diverter) throws IOException {
-        var opened = new AnyPort(common, address, this::entrance);
+    /// @param address to which the kernel redirects their traffic
+    /// @throws IOException if the kernel cannot tell its destination; declared ports still work
+    public synchronized void serveAnyPort(InetSocketAddress address) throws IOException {
         try {
-            diverter.divert(opened.diversion());
-        } catch (IOException e) {
-            opened.close();
-            throw e;
+            anyPort = Optional.of(new AnyPort(common, address, services));
+        } catch (LinkageError e) {
+            throw new IOException("This Java runtime does not allow native calls: " + e, e);
         }
-        anyPort = Optional.of(opened);
-    }
-
-    private Entrance entrance(InetSocketAddress at) throws IOException {
-        InetAddress address = at.getAddress();
-        ServiceEndpoint endpoint = common.addresses()
-                .owner(address)
-                .map(services::get)
-                .orElseThrow(() -> new IOException("No service has the address " + address.getHostAddress()));
-        boolean isService = address.equals(endpoint.service().address());
-        return new Entrance(endpoint, at.getPort(), isService ? Optional.empty() : Optional.of(address), false);
     }
 
     /// Serves it from now on as it is here: called for a new service, and again with each change of its replicas.
@@ -167,7 +136,7 @@ public final class Endpoints implements AutoCloseable {
         }
         common.addresses().put(service);
         if (host.isEmpty() && isPublishedHere(service)) {
-            host = hostAddresses.get();
+            host = HostAddresses.now();
         }
         listen(endpoint, places(service));
     }
@@ -305,19 +274,10 @@ public final class Endpoints implements AutoCloseable {
                 place.port(),
                 Optional.of(place.address().getAddress()).filter(_ -> place.kind() == Kind.REPLICA),
                 place.kind() == Kind.PUBLISHED);
-        if (place.protocol() == Protocol.UDP) {
-            anyPort.ifPresent(any -> any.release(place.address()));
-            return new UdpListener(common, place.address(), _ -> entrance);
-        }
-        try {
-            return new TcpListener(common, place.address(), _ -> entrance);
-        } catch (BindException e) {
-            if (anyPort.isEmpty() || entrance.published()) {
-                throw e;
-            }
-            // A server of the host has the port on all addresses. The diversion takes precedence over it.
-            return () -> {};
-        }
+        return switch (place.protocol()) {
+            case TCP -> new TcpListener(common, place.address(), _ -> entrance);
+            case UDP -> new UdpListener(common, place.address(), _ -> entrance, UdpListener.MAX_CLIENTS);
+        };
     }
 
     private static void close(AutoCloseable listener) {

@@ -13,10 +13,10 @@ import network.mycelium.containers.network.ServicePort.Protocol;
 /// @param replica the address of the only replica that is reached there; empty for all
 /// @param published whether the address is one of the host's own
 record Entrance(ServiceEndpoint endpoint, int port, Optional<InetAddress> replica, boolean published) {
-    /// Finds the entrance for the address that a client connected to.
+    /// Finds the entrance that a client of a listener came to.
     interface Lookup {
         /// @throws IOException if no service is there
-        Entrance at(InetSocketAddress address) throws IOException;
+        Entrance of(InetSocketAddress client) throws IOException;
     }
 
     /// @throws IOException if the service does not have the port

@@ -46,10 +46,6 @@ final class TcpListener implements AutoCloseable {
         acceptor = Thread.ofVirtual().name("endpoint-" + address.getPort()).start(this::accept);
     }
 
-    InetSocketAddress address() {
-        return address;
-    }
-
     private void accept() {
         while (server.isOpen()) {
             try {
@@ -73,7 +69,7 @@ final class TcpListener implements AutoCloseable {
             End client = ChannelEnd.of(channel);
             var from = (InetSocketAddress) channel.getRemoteAddress();
             var to = (InetSocketAddress) channel.getLocalAddress();
-            Entrance entrance = entrances.at(to);
+            Entrance entrance = entrances.of(from);
             ServiceEndpoint endpoint = entrance.endpoint();
             Request request = entrance.request(common, Protocol.TCP, from, to.getAddress());
             Reached<End> reached = endpoint.reach(request, common.dialer()::connection);

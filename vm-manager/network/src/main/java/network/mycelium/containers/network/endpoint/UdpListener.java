@@ -7,7 +7,6 @@ import java.lang.System.Logger.Level;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -23,22 +22,27 @@ import network.mycelium.containers.network.pump.Datagrams;
 final class UdpListener implements AutoCloseable {
     private static final Logger LOG = System.getLogger(UdpListener.class.getName());
     /// Clients of one port at once; datagrams of others are dropped.
-    private static final int MAX_CLIENTS = 1_024;
+    static final int MAX_CLIENTS = 1_024;
     /// Bytes that wait for replicas, of all clients together.
     private static final int WAITING = 1 << 20;
 
+    private record Flow(InetSocketAddress client, Entrance entrance) {}
+
     private final Common common;
     private final Entrance.Lookup entrances;
+    private final int maxClients;
     private final InetSocketAddress address;
     private final DatagramSocket socket;
     private final Thread receiver;
-    private final Map<SocketAddress, Client> clients = new ConcurrentHashMap<>();
+    private final Map<Flow, Client> clients = new ConcurrentHashMap<>();
     private final Budget waiting = new Budget(WAITING);
 
-    UdpListener(Common common, InetSocketAddress address, Entrance.Lookup entrances) throws IOException {
+    UdpListener(Common common, InetSocketAddress address, Entrance.Lookup entrances, int maxClients)
+            throws IOException {
         this.common = common;
         this.address = address;
         this.entrances = entrances;
+        this.maxClients = maxClients;
         socket = new DatagramSocket(address);
         receiver = Thread.ofVirtual().name("endpoint-udp-" + address.getPort()).start(this::receive);
     }
@@ -49,44 +53,36 @@ final class UdpListener implements AutoCloseable {
             try {
                 var packet = new DatagramPacket(buffer, buffer.length);
                 socket.receive(packet);
-                offer((InetSocketAddress) packet.getSocketAddress(), Arrays.copyOf(buffer, packet.getLength()));
+                var from = (InetSocketAddress) packet.getSocketAddress();
+                var flow = new Flow(from, entrances.of(from));
+                Client client = clients.get(flow);
+                if (client == null) {
+                    client = begin(flow);
+                }
+                if (client != null) {
+                    client.queue.offer(Arrays.copyOf(buffer, packet.getLength()));
+                }
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "Dropped a datagram to {0}: {1}", address, e.getMessage());
             }
         }
     }
 
-    /// Passes a datagram to its client's replica.
-    synchronized void offer(InetSocketAddress from, byte[] datagram) {
-        Client client = clients.get(from);
-        if (client == null) {
-            client = begin(from);
-        }
-        if (client != null) {
-            client.queue.offer(datagram);
-        }
-    }
-
-    boolean isIdle() {
-        return clients.isEmpty();
-    }
-
     /// @return null if there are too many
-    private Client begin(InetSocketAddress from) {
-        if (clients.size() >= MAX_CLIENTS || !common.slots().tryAcquire()) {
+    private Client begin(Flow flow) {
+        if (clients.size() >= maxClients || !common.slots().tryAcquire()) {
             return null;
         }
-        var client = new Client(from);
-        clients.put(from, client);
-        Thread.ofVirtual().name("endpoint").start(() -> serve(client));
+        var client = new Client(flow.client());
+        clients.put(flow, client);
+        Thread.ofVirtual().name("endpoint").start(() -> serve(flow, client));
         return client;
     }
 
-    private void serve(Client client) {
+    private void serve(Flow flow, Client client) {
         try (client) {
-            Entrance entrance = entrances.at(address);
-            ServiceEndpoint endpoint = entrance.endpoint();
-            Request request = entrance.request(common, Protocol.UDP, client.address, address.getAddress());
+            ServiceEndpoint endpoint = flow.entrance().endpoint();
+            Request request = flow.entrance().request(common, Protocol.UDP, client.address, address.getAddress());
             Reached<Datagrams> reached = endpoint.reach(request, common.dialer()::datagrams);
             Runnable reset = () -> {
                 client.close();
@@ -102,7 +98,7 @@ final class UdpListener implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Dropped datagrams of {0}: {1}", client.address, e.getMessage());
         } finally {
-            clients.remove(client.address);
+            clients.remove(flow);
             common.slots().release();
         }
     }

@@ -10,11 +10,13 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;
+import network.mycelium.containers.network.Exposure;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.network.ServicePort.Protocol;
@@ -200,6 +202,67 @@ class DnsTest {
         assertThat(ask(dns, "99.0.96.10.in-addr.arpa", Type.PTR, false).getRcode())
                 .isEqualTo(Rcode.SERVFAIL);
         assertThat(answers("web.shop", Type.A)).containsExactly("10.96.0.16");
+    }
+
+    private static ServiceView named(String name, int block, Exposure exposure, Replica... replicas) {
+        var address = InetAddress.ofLiteral("10.96.%d.0".formatted(block));
+        var port = new ServicePort("peer", 2380, 2380, Protocol.TCP);
+        return new ServiceView(
+                name,
+                "shop",
+                address,
+                List.of(port),
+                EndpointPolicy.DEFAULT,
+                Access.ALL,
+                2,
+                List.of(replicas),
+                exposure);
+    }
+
+    private static Exposure external(String name) {
+        return new Exposure(List.of(), Map.of(), List.of(), false, name, Optional.of(Map.of()));
+    }
+
+    @Test
+    void a_headless_service_resolves_to_its_ready_replicas_also_by_an_alias() throws Exception {
+        var first = InetAddress.ofLiteral("10.96.1.1");
+        var planned = Map.of("db-0", first, "db-1", InetAddress.ofLiteral("10.96.1.2"));
+        var exposure = new Exposure(List.of(), planned, List.of("my_db", "web"), true, "", Optional.empty());
+
+        dns.serve(named("db", 1, exposure));
+        assertThat(answers("db", Type.A)).as("none is ready").containsExactly("10.96.1.1", "10.96.1.2");
+        assertThat(answers("_peer._tcp.db", Type.SRV))
+                .containsExactly(
+                        "0 1 2380 db-0.db.shop.svc.cluster.local.", "0 1 2380 db-1.db.shop.svc.cluster.local.");
+
+        dns.serve(named(
+                "db",
+                1,
+                exposure,
+                new Replica("db-0", "b", Optional.empty(), Optional.of(first), true, 1, 0, 1, Set.of())));
+        assertThat(answers("my_db.shop.svc.cluster.local", Type.A)).containsExactly("10.96.1.1");
+        assertThat(answers("db-1.db", Type.A)).containsExactly("10.96.1.2");
+        assertThat(answers("db-1.shop.svc.cluster.local", Type.A)).containsExactly("10.96.1.2");
+        assertThat(answers("web", Type.A)).as("a name wins over an alias").containsExactly("10.96.0.16");
+    }
+
+    @Test
+    void an_external_name_comes_with_the_address_of_its_target() throws Exception {
+        dns.serve(named("inner", 1, external("web.shop.svc.cluster.local")));
+        dns.serve(named("literal", 2, external("192.0.2.7")));
+        dns.serve(named("loop", 3, external("loop.shop.svc.cluster.local")));
+
+        assertThat(answers("inner", Type.A)).containsExactly("web.shop.svc.cluster.local.", "10.96.0.16");
+        assertThat(answers("inner", Type.AAAA)).containsExactly("web.shop.svc.cluster.local.");
+        assertThat(answers("literal", Type.A)).containsExactly("192.0.2.7");
+        assertThat(code("loop")).isEqualTo(Rcode.SERVFAIL);
+        try (var other =
+                new Dns(new DnsSettings(new InetSocketAddress(LOOPBACK, 0), "other", List.of(dns.address())))) {
+            other.serve(named("far", 4, external("web.shop.svc.cluster.local")));
+            assertThat(ask(other, "far.shop.svc.other", Type.A, false).getSection(Section.ANSWER))
+                    .extracting(Record::rdataToString)
+                    .containsExactly("web.shop.svc.cluster.local.", "10.96.0.16");
+        }
     }
 
     @Test
