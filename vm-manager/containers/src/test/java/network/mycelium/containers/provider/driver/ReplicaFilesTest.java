@@ -15,13 +15,18 @@ class ReplicaFilesTest {
                 {"name": "web", "image": "a", "hostname": "www.example.org",
                  "extraHosts": {"db": "10.0.0.5", "node": "host-gateway"}}""");
         var place = new Attachment(
-                "web", Path.of("/x"), InetAddress.ofLiteral("10.97.0.2"), InetAddress.ofLiteral("10.97.0.1"), () -> {});
+                "web",
+                Path.of("/x"),
+                InetAddress.ofLiteral("10.97.0.2"),
+                InetAddress.ofLiteral("10.96.0.17"),
+                InetAddress.ofLiteral("10.97.0.1"),
+                () -> {});
         assertThat(ReplicaFiles.hosts(document.deployment(), 1, place)).isEqualTo("""
                 127.0.0.1 localhost
                 ::1 localhost ip6-localhost ip6-loopback
                 10.0.0.5 db
                 10.97.0.1 node
-                10.97.0.2 www.example.org www
+                10.96.0.17 www.example.org www
                 """);
     }
 

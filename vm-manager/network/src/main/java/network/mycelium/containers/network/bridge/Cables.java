@@ -35,8 +35,7 @@ record Cables(Tools tools, Names names, Rules rules, String mac) {
                                     names.bridge(),
                                     container,
                                     address,
-                                    replica.map(own -> " " + own.getHostAddress())
-                                            .orElse("")),
+                                    isReplica ? " " + attachment.own().getHostAddress() : ""),
                     "link set %s type bridge_slave isolated on".formatted(cable),
                     "link set %s up".formatted(cable),
                     neighbour(attachment.address()));
