@@ -19,6 +19,10 @@ public interface DirectedComponents {
     /// @param settings by `PID/KEY`; of bundles beyond the core alone
     /// @param once whether it does not come up by itself when the node boots: it needs a fence first
     record Terms(String component, Map<String, String> settings, boolean once) {
+        /// The key that is added to each factory configuration of an instance of which this node runs several replicas.
+        /// Its value is their number.
+        public static final String REPLICAS = "mycelium.replicas";
+
         /// Whether it is said of an instance alone.
         public boolean isOfInstance() {
             return component.indexOf('/') > 0;

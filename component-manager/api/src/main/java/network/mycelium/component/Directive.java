@@ -1,5 +1,7 @@
 package network.mycelium.component;
 
+import static network.mycelium.component.Directive.State.UNDECLARED;
+
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,7 +21,7 @@ import network.mycelium.component.state.StateBinding;
 /// @param component name of the component
 /// @param versions an exact version, an OSGi version range, or empty for any
 /// @param selector which members it is for
-/// @param count on how many of those it runs: [#ALL], [#ON_DEMAND], a number, or 0 for none
+/// @param count how many replicas run on those: [#ALL], [#ON_DEMAND], a number, or 0 for none
 /// @param priority which of two components gives way when a node cannot run both: the lower
 /// @param rollout how the nodes come to these versions; empty: all at once
 /// @param expires when it ceases to hold
@@ -93,8 +95,7 @@ public record Directive(
                 instance,
                 needs,
                 spread,
-                prefer,
-                State.UNDECLARED);
+                prefer, UNDECLARED);
     }
 
     /// Of a component as a whole.
@@ -207,13 +208,19 @@ public record Directive(
         }
     }
 
-    /// How an instance's places lie to each other. There is one on a node at most.
+    /// How an instance's places lie to each other. 
     ///
     /// @param label such as `zone`: members with the same value of it are as one place; empty: each node is one
     /// @param most how many may be at one place; 0: any, as evenly as it goes
-    public record Spread(String label, int most) {
+    /// @param perNode how many replicas one node may have
+    public record Spread(String label, int most, int perNode, ReplicaLayout layout) {
         /// Over nodes, whichever.
         public static final Spread NODES = new Spread("", 0);
+
+        /// With one replica on a node at most.
+        public Spread(String label, int most) {
+            this(label, most, 1, ReplicaLayout.SPREAD);
+        }
     }
 
     /// Members that an instance had better run on, such as those that hold its data. One that has no room is passed

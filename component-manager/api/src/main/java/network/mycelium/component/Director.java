@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.mycelium.component.state.DrainParticipant;
 import network.mycelium.identity.IdentityException;
 import org.osgi.annotation.versioning.ProviderType;
@@ -183,7 +184,13 @@ public interface Director {
     /// @param state as in [ComponentStatus.State]; `MISSING`: it should run and does not; `REJECTED`: the
     ///     node tried the version and went back; `HALTED`: the node saw too many fail
     /// @param problem why it does not run as directed, or empty
-    record Running(String component, String version, String state, String problem) {}
+    /// @param replicas how many replicas of an instance the node has; `state` is that of the worst
+    record Running(String component, String version, String state, String problem, int replicas) {
+        /// Of a component, or of a single replica.
+        public Running(String component, String version, String state, String problem) {
+            this(component, version, state, problem, 1);
+        }
+    }
 
     /// All members, in the order of their names.
     List<NodeReport> nodes();
@@ -216,6 +223,11 @@ public interface Director {
 
     /// The peer ids of the members on which a directive's component should run now.
     List<String> placement(Directive directive);
+
+    /// How many replicas each member of [#placement] should run now, by peer id.
+    default Map<String, Integer> replicas(Directive directive) {
+        return placement(directive).stream().collect(Collectors.toMap(peer -> peer, peer -> 1));
+    }
 
     /// Why an instance has fewer places than it asks for, such as a node with its data that is unreachable. One line
     /// for each reason; empty if it has all.

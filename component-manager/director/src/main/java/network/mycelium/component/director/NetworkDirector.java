@@ -21,6 +21,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.RolloutGate;
 import network.mycelium.component.director.fence.FencedComponents;
 import network.mycelium.component.director.instance.DirectedInstances;
@@ -196,10 +197,12 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         long now = ObservedState.nowMillis();
         living = detector.look(now, heard, peers);
         NetworkView view = observed.view(living, members, phase.isSettled());
-        DesiredState.Directives all = desired.directives().map(ledger.view()::effective);
+        DesiredState.Directives signed = desired.directives();
+        DesiredState.Directives all = signed.expanded().map(ledger.view()::effective);
         DesiredState.Directives components = all.ofComponents();
         directedComponents.follow(desired.policies());
-        LocalRoles own = localRoles();
+        Duration uptime = Duration.ofMillis(System.currentTimeMillis() - booted);
+        LocalRoles own = LocalRoles.of(roles, identity.member(host.id()), uptime, resources);
         fenced.adopt(all.given().stream()
                 .filter(one -> one.once() == Directive.Once.FENCED)
                 .map(Directive::key));
@@ -209,7 +212,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         outcome = SpareNodes.add(decided.with(part, components.given(), instances.busy(components.given())), all, view);
         fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
         news.log(ignored());
-        news.look(all.given(), outcome.courses()).forEach(event -> event.tell(listeners));
+        news.look(signed.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         Optional<Instant> maintained = maintenance.until();
         applier.apply(outcome, part.terms(), maintained.isPresent());
         if (phase.isSettled() && maintained.isEmpty()) {
@@ -224,11 +227,6 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     @Override
     public Duration sinceLastPass() {
         return Duration.ofNanos(System.nanoTime() - passedNanos);
-    }
-
-    private LocalRoles localRoles() {
-        Duration uptime = Duration.ofMillis(System.currentTimeMillis() - booted);
-        return LocalRoles.of(roles, identity.member(host.id()), uptime, resources);
     }
 
     private Optional<String> objection(String component) {
@@ -247,14 +245,17 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Override
     public List<String> placement(Directive directive) {
+        return List.copyOf(replicas(directive).keySet());
+    }
+
+    @Override
+    public Map<String, Integer> replicas(Directive directive) {
         List<String> holders = ledger.view().effective(directive).once() == Directive.Once.FENCED
                 ? holders(directive.key())
                 : List.<String>of();
         return holders.isEmpty()
-                ? instances
-                        .placed(directive)
-                        .orElseGet(() -> explained(directive).placed())
-                : holders;
+                ? instances.placed(directive).orElseGet(() -> explained(directive).replicas())
+                : Explanation.onePerNode(holders);
     }
 
     @Override
@@ -301,7 +302,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Override
     public String course(Directive directive) {
-        if (directive.once() == Directive.Once.FENCED) {
+        if (directive.once() == Directive.Once.FENCED && directive.spread().layout() != ReplicaLayout.ORDINALS) {
             return holders(directive.key()).isEmpty() ? fenced.problem(directive.key()) : "";
         }
         String course = outcome.courses().getOrDefault(directive.key(), "");
@@ -386,14 +387,10 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         instances.close();
         reconciler.releaseAll();
         if (Files.notExists(genesis)) {
-            forget();
+            // This node leaves its network: nothing is directed any more.
+            ledger.forget();
+            outcome = Scheduler.Outcome.NONE;
+            applier.forget();
         }
-    }
-
-    /// This node leaves its network: nothing is directed any more.
-    private void forget() {
-        ledger.forget();
-        outcome = Scheduler.Outcome.NONE;
-        applier.forget();
     }
 }

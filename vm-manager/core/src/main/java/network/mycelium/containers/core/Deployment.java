@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param ports that the service publishes
 /// @param replicas how many containers; [#EVERYWHERE]: one on each node that is selected
 /// @param singleton whether at most one runs in the whole network, under a fence; so it is if it writes to a volume of
-///     the network
+///     the network. Of a stateful deployment: whether each replica does
 /// @param config by name; everybody in the network may read it
 /// @param secrets by name; only nodes that run this deployment can read them
 /// @param restart whether a program that ended begins again
@@ -37,6 +37,7 @@ public record Deployment(
         List<Port> ports,
         int replicas,
         boolean singleton,
+        Replication replication,
         ServiceClass serviceClass,
         Resources resources,
         List<Volume> volumes,
@@ -105,9 +106,10 @@ public record Deployment(
     public record Security(boolean readOnly, boolean userNamespace, boolean seccomp, List<String> capabilities) {}
 
     /// The name of the directive's instance, and of the deployment wherever one word names it: `NAME`, or
-    /// `NAME.NAMESPACE` outside of the default one.
+    /// `NAME.NAMESPACE` outside of the default one. One stateful replica appends `.ORDINAL`.
     public String instance() {
-        return instance(name, namespace);
+        String whole = instance(name, namespace);
+        return replication.ordinal().isPresent() ? whole + "." + replication.ordinal().getAsInt() : whole;
     }
 
     public static String instance(String name, String namespace) {
@@ -127,7 +129,7 @@ public record Deployment(
     /// The DNS name and host name of a replica. Two revisions that run side by side have different replica names.
     public String replicaName(int number) {
         String end = switch (update.strategy()) {
-            case ROLLING -> "-" + number;
+            case ROLLING -> "-" + (replication.stateful() ? number - 1 : number);
             case BLUE_GREEN -> "-%d-r%d".formatted(number, revision);
         };
         return name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end;
@@ -158,6 +160,25 @@ public record Deployment(
     /// Whether each replica has a volume on its node's disk, which pins it there.
     public boolean hasLocalVolume() {
         return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.LOCAL);
+    }
+
+    /// Whether it mounts a volume of its namespace, which pins all its replicas to that volume's node.
+    public boolean hasSharedVolume() {
+        return volumes.stream().anyMatch(Volume::shared);
+    }
+
+    /// The most replicas on one node. Replicas that would use the same files or devices by accident get a node each.
+    public int perNode() {
+        int asked = replication.perNode() == 0 ? Integer.MAX_VALUE : replication.perNode();
+        boolean hasOwnData = singleton
+                || volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.LOCAL && !volume.shared());
+        if (replicas == EVERYWHERE || job.isPresent() || (hasOwnData && !replication.stateful())) {
+            return 1;
+        }
+        boolean usesHost = !driver.isBuiltIn()
+                || volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.HOST && !volume.readOnly())
+                || resources.devices().stream().anyMatch(device -> device.startsWith("/"));
+        return usesHost && replication.perNode() == 0 ? 1 : asked;
     }
 
     /// Whether it is a VM whose nodes acquire its fencing lease themselves, instead of the director.

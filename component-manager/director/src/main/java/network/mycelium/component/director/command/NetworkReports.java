@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Ordinals;
 import network.mycelium.component.director.instance.Revisions;
 import network.mycelium.component.director.member.HostPlatform;
 import network.mycelium.component.director.member.LiveMember;
@@ -196,7 +197,7 @@ public final class NetworkReports implements CommandGroup {
         List<Director.NodeReport> nodes = all.nodes();
         Map<String, Member> members = new HashMap<>();
         identity.members().forEach(member -> members.put(member.peer().toString(), member));
-        for (Directive directive : all.directives()) {
+        for (Directive directive : all.directives().stream().flatMap(one -> Ordinals.expand(one).stream()).toList()) {
             List<String> placed = all.placement(directive);
             for (Director.NodeReport node : nodes) {
                 Optional<Director.Running> runs = node.components().stream()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Candidate;
 import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.Ordinals;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.state.StateView;
@@ -35,7 +37,7 @@ public final class Explanation {
     public static Explanation of(
             Directive directive, Collection<Directive> given, Collection<LiveMember> living, StateView state) {
         List<Directive> all = new ArrayList<>(given);
-        all.removeIf(one -> one.key().equals(directive.key()));
+        all.removeIf(one -> Ordinals.signedKey(one).equals(directive.key()) || one.key().equals(directive.key()));
         if (!directive.instance().isEmpty()) {
             all.add(directive);
         }
@@ -45,10 +47,11 @@ public final class Explanation {
     /// Why an instance would run nowhere, member by member; empty if it runs somewhere or is to run nowhere.
     public List<String> objections() {
         if (!placed.isEmpty() || directive.count() == 0) {
-            return List.of();
+            return instances.separation(directive.key()).stream().toList();
         }
         // It waits for the node with its data anyway, and may be changed meanwhile.
-        if (instances.pin(directive.key()).stream()
+        if (Ordinals.expand(directive).stream()
+                .flatMap(one -> instances.pin(one.key()).stream())
                 .flatMap(pin -> pin.bindings().stream())
                 .anyMatch(binding -> !living.containsKey(binding.owner()))) {
             return List.of();
@@ -73,7 +76,19 @@ public final class Explanation {
         return placed;
     }
 
-    InstancePlacement instances() {
+    /// How many replicas each chosen member runs, by peer id.
+    public Map<String, Integer> replicas() {
+        return directive.instance().isEmpty() ? onePerNode(placed) : instances.replicas(directive.key());
+    }
+
+    /// One replica for each peer, in their order.
+    public static Map<String, Integer> onePerNode(List<String> peers) {
+        Map<String, Integer> replicas = new LinkedHashMap<>();
+        peers.forEach(peer -> replicas.put(peer, 1));
+        return replicas;
+    }
+
+    public InstancePlacement instances() {
         return instances;
     }
 

@@ -18,6 +18,7 @@ import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.InstanceHealth;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.member.FailureDetector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
@@ -86,7 +87,10 @@ public final class InstanceDirection {
         network = view;
         Set<String> here = held().stream().map(Terms::component).collect(Collectors.toCollection(HashSet::new));
         ledger.observe(given, view, here);
-        rollouts.follow(given.stream().map(Revisions::asVersions).toList());
+        rollouts.follow(given.stream()
+                .filter(one -> one.rollout().isPresent())
+                .map(Revisions::asVersions)
+                .toList());
         LocalInstances.Part part =
                 local.decide(given, DesiredState.unreadable(all), view, view.settled(), held(), fences);
         InstancePlacement placement = local.placement();
@@ -162,11 +166,11 @@ public final class InstanceDirection {
         return told;
     }
 
-    /// Peer ids of the members on which an instance should run, if it is directed just so. From any thread.
-    public Optional<List<String>> placed(Directive directive) {
+    /// How many replicas of an instance each member should run, if it is directed just so. From any thread.
+    public Optional<Map<String, Integer>> placed(Directive directive) {
         InstancePlacement last = local.placement();
         return last.knows(ledger.view().effective(directive))
-                ? Optional.of(last.of(directive.key()))
+                ? Optional.of(last.replicas(directive.key()))
                 : Optional.empty();
     }
 
@@ -175,6 +179,9 @@ public final class InstanceDirection {
     public String course(Directive directive) {
         if (directive.rollout().isEmpty()) {
             return "";
+        }
+        if (directive.spread().layout() == ReplicaLayout.ORDINALS) {
+            return placed(directive).isEmpty() ? "it has not begun" : "";
         }
         Directive versions = Revisions.asVersions(directive);
         Optional<String> rejected = living.stream()
@@ -185,12 +192,12 @@ public final class InstanceDirection {
             return rejected.get();
         }
         // Reports come late, so nobody may be heard to run it yet. Those who are to run it have not changed then.
-        Optional<List<String>> placed = placed(directive);
+        Optional<Map<String, Integer>> placed = placed(directive);
         if (placed.isEmpty()) {
             return "it has not begun";
         }
         List<LiveMember> concerned = living.stream()
-                .filter(one -> placed.get().contains(one.peer()) || one.runs(directive.key()))
+                .filter(one -> placed.get().containsKey(one.peer()) || one.runs(directive.key()))
                 .toList();
         Versions wanted = Versions.parse(versions.versions());
         long changed = concerned.stream()
@@ -201,7 +208,7 @@ public final class InstanceDirection {
 
     /// In which waves an instance changes its settings. From any thread.
     public List<List<String>> waves(Directive directive) {
-        return rollouts.waves(Revisions.asVersions(directive));
+        return directive.spread().layout() == ReplicaLayout.ORDINALS ? List.of() : rollouts.waves(Revisions.asVersions(directive));
     }
 
     public void close() {

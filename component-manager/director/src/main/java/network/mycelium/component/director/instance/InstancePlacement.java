@@ -4,11 +4,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.mycelium.component.Directive;
+import network.mycelium.component.Ordinals;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.state.Pin;
@@ -20,7 +24,10 @@ import network.mycelium.component.director.state.StateView;
 /// Instances with a higher priority choose first, by their needs and the remaining capacity. Those of equal priority
 /// keep what they have before any of them gets more. A member keeps an instance unless a more important one needs the
 /// capacity or another member is clearly better, and few such moves run at a time. An instance with data is placed
-/// first in its class, and only where that data is.
+/// first in its class, and only where that data is. A node gets a second replica only if no other node can take it.
+///
+/// Older versions know one replica on a node, and only one layout. While a member runs such a version, all that it
+/// knows is placed first, exactly as it does, and the rest takes the remaining capacity of the newer members.
 public final class InstancePlacement {
     private static final int MAX_MOVES = 8;
     /// Of so many members one more moves at a time.
@@ -30,6 +37,11 @@ public final class InstancePlacement {
     private final Map<String, PlacementRequest> wishes = new TreeMap<>();
     private final Map<String, Site> byPeer = new HashMap<>();
 
+    /// The requests of each signed directive, by its key: one, or one for each ordinal.
+    private final Map<String, List<PlacementRequest>> signed = new HashMap<>();
+
+    private final DataGroups groups;
+
     /// Of instances that have stored nothing yet.
     public InstancePlacement(Collection<Directive> instances, Collection<LiveMember> living) {
         this(instances, living, StateView.EMPTY);
@@ -38,67 +50,118 @@ public final class InstancePlacement {
     /// @param instances directives of instances
     /// @param living who counts as living
     public InstancePlacement(Collection<Directive> instances, Collection<LiveMember> living, StateView state) {
-        sites = living.stream()
+        List<LiveMember> offering = living.stream()
                 .filter(one -> !one.state().offer().isNone())
                 .sorted(Comparator.comparing(LiveMember::peer))
-                .map(Site::new)
+                .toList();
+        boolean isMixed = offering.stream().anyMatch(one -> one.state().offer().legacy());
+        sites = offering.stream()
+                .map(one -> new Site(one, isMixed ? Reserved.MAX_INSTANCES_MIXED : Reserved.MAX_INSTANCES))
                 .toList();
         sites.forEach(site -> byPeer.put(site.member.peer(), site));
-        instances.forEach(one -> wishes.put(one.key(), new PlacementRequest(one, selected(one), state.pin(one))));
-        reckon();
+        groups = new DataGroups(instances, state);
+        instances.stream().flatMap(one -> Ordinals.expand(one).stream()).forEach(one -> request(one, state));
+        Predicate<PlacementRequest> isFirst =
+                wish -> !isMixed || wish.directive.spread().layout() == ReplicaLayout.SPREAD;
+        place(isFirst, !isMixed);
+        rebalance(wishes.values().stream().filter(isFirst).toList());
+        if (isMixed) {
+            place(isFirst.negate(), true);
+        }
+    }
+
+    private void request(Directive directive, StateView state) {
+        List<PlacementRequest> siblings = signed.computeIfAbsent(Ordinals.signedKey(directive), _ -> new ArrayList<>());
+        Occupancy occupancy = siblings.isEmpty() ? new Occupancy(directive) : siblings.getFirst().occupancy;
+        List<Site> selected = sites.stream()
+                .filter(site -> Placement.mayRun(directive, site.member))
+                .filter(site -> exclusion(directive, site).isEmpty())
+                .toList();
+        var wish = new PlacementRequest(directive, selected, state.pin(directive), occupancy);
+        siblings.add(wish);
+        wishes.put(directive.key(), wish);
+    }
+
+    /// Why the layout of an instance excludes a node; empty if it does not.
+    private String exclusion(Directive directive, Site site) {
+        return site.isLegacy() && directive.spread().layout() != ReplicaLayout.SPREAD
+                ? "runs an older version, without stateful replicas and shared volumes"
+                : groups.objection(directive, site.member.peer());
+    }
+
+    /// @param which instances get their nodes
+    /// @param withExtras whether all instances also get their further replicas
+    private void place(Predicate<PlacementRequest> which, boolean withExtras) {
+        reckon(which, withExtras);
         Map<Integer, List<PlacementRequest>> classes = new TreeMap<>(Comparator.reverseOrder());
         wishes.values()
                 .forEach(wish -> classes.computeIfAbsent(wish.directive.priority(), p -> new ArrayList<>())
                         .add(wish));
-        classes.values().forEach(this::place);
-        rebalance();
-    }
-
-    private List<Site> selected(Directive directive) {
-        return sites.stream()
-                .filter(site -> Placement.mayRun(directive, site.member))
-                .toList();
+        for (List<PlacementRequest> alike : classes.values()) {
+            List<PlacementRequest> open = alike.stream().filter(which).toList();
+            List<ExtraReplicas> extras =
+                    withExtras ? alike.stream().map(wish -> wish.extras).toList() : List.of();
+            open.forEach(wish -> wish.keepWithData(byPeer));
+            open.forEach(PlacementRequest::keep);
+            extras.forEach(ExtraReplicas::keep);
+            inTurn(open, wish -> wish.sites.size() < wish.wanted() && wish.fill());
+            inTurn(extras, ExtraReplicas::fill);
+            extras.forEach(ExtraReplicas::balance);
+        }
     }
 
     /// What members say that they run counts, whether it should run there or not: it takes room until it ended.
-    private void reckon() {
+    private void reckon(Predicate<PlacementRequest> which, boolean withExtras) {
         for (Site site : sites) {
             for (String key : site.held()) {
                 PlacementRequest wish = wishes.get(key);
-                if (wish != null) {
+                if (wish != null && which.test(wish)) {
                     site.taken.add(wish.directive.needs());
                     site.load(site.share(wish.directive));
+                }
+                if (wish != null && withExtras) {
+                    site.taken.change(wish.directive.needs(), site.replicas(key) - 1);
+                    site.load((site.replicas(key) - 1) * site.share(wish.directive));
                 }
             }
         }
     }
 
     /// Each gets one place in turn, so that none goes without where others have many.
-    private void place(List<PlacementRequest> alike) {
-        alike.forEach(wish -> wish.keepWithData(byPeer));
-        alike.forEach(PlacementRequest::keep);
-        List<PlacementRequest> open = new ArrayList<>(alike);
+    private static <T> void inTurn(List<T> all, Predicate<T> placeOne) {
+        List<T> open = new ArrayList<>(all);
         while (!open.isEmpty()) {
-            open.removeIf(wish -> wish.sites.size() >= wish.wanted() || !wish.fill());
+            open.removeIf(placeOne.negate());
         }
     }
 
-    private void rebalance() {
+    private void rebalance(List<PlacementRequest> placed) {
         int moves = Math.min(MAX_MOVES, 1 + sites.size() / MEMBERS_A_MOVE)
-                - wishes.values().stream().mapToInt(PlacementRequest::underWay).sum();
-        for (PlacementRequest wish : wishes.values()) {
+                - placed.stream().mapToInt(PlacementRequest::underWay).sum();
+        for (PlacementRequest wish : placed) {
             if (moves > 0 && wish.isSettled() && wish.improve()) {
                 moves--;
             }
         }
     }
 
+    /// The request of an instance, or those of its ordinals.
+    private List<PlacementRequest> requests(String key) {
+        return wishes.containsKey(key) ? List.of(wishes.get(key)) : signed.getOrDefault(key, List.of());
+    }
+
     /// The peer ids of the members on which an instance should run.
     public List<String> of(String key) {
-        PlacementRequest wish = wishes.get(key);
-        return wish == null
-                ? List.of()
-                : wish.sites.stream().map(site -> site.member.peer()).toList();
+        return List.copyOf(replicas(key).keySet());
+    }
+
+    /// How many replicas of an instance each member should run, by peer id.
+    public Map<String, Integer> replicas(String key) {
+        Map<String, Integer> replicas = new LinkedHashMap<>();
+        for (PlacementRequest wish : requests(key)) {
+            wish.sites.forEach(site -> replicas.merge(site.member.peer(), 1 + wish.extras.on(site), Integer::sum));
+        }
+        return replicas;
     }
 
     /// The best other node for the data of a pinned instance.
@@ -117,13 +180,13 @@ public final class InstancePlacement {
     /// Whether nodes that could run an instance have no capacity for it.
     boolean lacksRoom(String key) {
         PlacementRequest wish = wishes.get(key);
-        return wish != null && wish.sites.size() < wish.wanted();
+        return wish != null && !wish.isPlaced();
     }
 
     /// Whether this directive is among those that were placed.
     boolean knows(Directive directive) {
-        PlacementRequest wish = wishes.get(directive.key());
-        return wish != null && wish.directive.equals(directive);
+        List<Directive> placed = requests(directive.key()).stream().map(wish -> wish.directive).toList();
+        return !placed.isEmpty() && placed.equals(Ordinals.expand(directive));
     }
 
     /// Whether a member has the spare capacity to keep running a misplaced instance until others have taken it
@@ -131,6 +194,16 @@ public final class InstancePlacement {
     public boolean hasRoomBeside(String peer, Directive directive) {
         Site site = byPeer.get(peer);
         return site == null || site.placed.fits(directive.needs());
+    }
+
+    /// How many replicas a member may keep beyond those placed on it, until others have taken them over.
+    int spareReplicas(String peer, Directive directive, int most) {
+        Site site = byPeer.get(peer);
+        int spare = most;
+        while (spare > 0 && site != null && !site.placed.fitsMore(directive.needs(), spare)) {
+            spare--;
+        }
+        return spare;
     }
 
     /// Whether a member did not find that it cannot run an instance.
@@ -150,19 +223,75 @@ public final class InstancePlacement {
     public boolean isWellPlaced(String key) {
         PlacementRequest wish = wishes.get(key);
         return wish == null
-                || wish.sites.size() >= wish.wanted() && wish.sites.stream().allMatch(site -> site.isHealthy(key));
+                || wish.isPlaced() && wish.sites.stream().allMatch(site -> runsAll(wish, site));
+    }
+
+    private static boolean runsAll(PlacementRequest wish, Site site) {
+        return site.isHealthy(wish.key) && site.replicas(wish.key) > wish.extras.on(site);
+    }
+
+    /// Whether a member's surplus replicas are dispensable: the other members run theirs, or its own are not healthy.
+    boolean isRelieved(String peer, String key) {
+        PlacementRequest wish = wishes.get(key);
+        Site own = byPeer.get(peer);
+        return own == null
+                || !own.isHealthy(key)
+                || wish.sites.stream().allMatch(site -> site == own || runsAll(wish, site));
+    }
+
+    /// Why the owner of an instance's data is not where the rest of its group is; empty if it is.
+    Optional<String> separation(String key) {
+        return Optional.ofNullable(wishes.get(key)).stream()
+                .flatMap(wish -> wish.sites.stream()
+                        .filter(site -> !groups.objection(wish.directive, site.member.peer()).isEmpty())
+                        .map(site -> "%s has the data of %s, but %s."
+                                .formatted(site.member.member().name(), key, exclusion(wish.directive, site))))
+                .findFirst();
+    }
+
+    /// Why a member that has replicas of an instance takes no further one.
+    String whyNoMore(String key, String peer) {
+        PlacementRequest wish = wishes.get(key);
+        Site site = byPeer.get(peer);
+        String has = "has %d and ".formatted(wish.replicas(site));
+        if (!wish.occupancy.admits(site)) {
+            return wish.occupancy.limit(site);
+        }
+        if (site.isLegacy()) {
+            return has + "runs an older version, which takes one replica";
+        }
+        String lack = site.placed.lackForMore(wish.directive.needs());
+        if (!lack.isEmpty()) {
+            return has + lack;
+        }
+        return has + (site.unfit(key).isEmpty() ? "is short of memory" : "cannot run it: " + site.unfit(key));
     }
 
     /// Why a member that an instance selects is among those that run it, or is not.
     String why(String key, String peer) {
-        PlacementRequest wish = wishes.get(key);
         Site site = byPeer.get(peer);
         if (site == null) {
             return "its version takes no instances";
         }
         String reserved = "%d %% of it is reserved".formatted(site.load() / 100);
-        if (wish.sites.contains(site)) {
-            return (site.holds(key) ? "has it, and " : "") + reserved;
+        List<PlacementRequest> all = requests(key);
+        int replicas = all.stream().mapToInt(one -> one.replicas(site)).sum();
+        if (replicas > 0) {
+            return (replicas > 1 ? replicas + " replicas; " : "")
+                    + (all.stream().anyMatch(one -> site.holds(one.key)) ? "has it, and " : "")
+                    + reserved;
+        }
+        return all.stream()
+                .min(Comparator.comparingInt(one -> one.sites.size()))
+                .map(wish -> whyNot(wish, site, reserved))
+                .orElse("0 are wanted");
+    }
+
+    private String whyNot(PlacementRequest wish, Site site, String reserved) {
+        String key = wish.key;
+        String peer = site.member.peer();
+        if (!exclusion(wish.directive, site).isEmpty()) {
+            return exclusion(wish.directive, site);
         }
         if (wish.pin
                 .filter(pin -> pin.isExclusive()
@@ -175,12 +304,8 @@ public final class InstancePlacement {
         if (!lack.isEmpty()) {
             return lack;
         }
-        if (!wish.mayStandAt(site)) {
-            return "%s=%s has %d already, the most"
-                    .formatted(
-                            wish.directive.spread().label(),
-                            site.place(wish.directive),
-                            wish.directive.spread().most());
+        if (!wish.occupancy.admits(site)) {
+            return wish.occupancy.limit(site);
         }
         if (!site.unfit(key).isEmpty()) {
             return "cannot run it: " + site.unfit(key);

@@ -58,7 +58,12 @@ final class InstanceReports {
             if (running.state().equals(NodeState.UNFIT)) {
                 refuse(running);
             }
-            all.add(running);
+            all.add(new Running(
+                    running.component(),
+                    running.version(),
+                    running.state(),
+                    running.problem(),
+                    ReplicaCounts.of(one.settings())));
         }
         starts.keySet().retainAll(here);
         refusals.entrySet().removeIf(one -> !one.getValue().revision.equals(wanted.get(one.getKey())));
@@ -104,7 +109,9 @@ final class InstanceReports {
                 .findFirst();
         boolean isLoaded =
                 component.filter(one -> one.state().equals(NodeState.ACTIVE)).isPresent();
-        long age = age(terms.component(), revision);
+        // Replicas on one node change in turn, so their time runs from the last progress.
+        String progress = ReplicaCounts.of(terms.settings()) > 1 ? health.map(Health::problem).orElse("") : "";
+        long age = age(terms.component(), revision + progress);
         String state = !isLoaded && age > LOAD.toNanos()
                 ? NodeState.UNFIT
                 : age > START.toNanos() ? NodeState.FAILED : NodeState.STARTING;

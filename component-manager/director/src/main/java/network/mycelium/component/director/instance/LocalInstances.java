@@ -20,6 +20,8 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director.Running;
+import network.mycelium.component.Ordinals;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
@@ -55,6 +57,9 @@ public final class LocalInstances {
     /// The fenced instances on this node, by key, also while one is stopped to restart without a fence. This node
     /// still counts as having it, because it may hold the only copy of its state.
     private final Map<String, Terms> underFence = new HashMap<>();
+    /// By the keys of the signed directives.
+    private final Map<String, OrdinalRollout> ordinalRollouts = new HashMap<>();
+
     /// By what the places were worked out last.
     private List<Object> seen = List.of();
     private volatile InstancePlacement placement = new InstancePlacement(List.of(), List.of());
@@ -73,7 +78,7 @@ public final class LocalInstances {
         this.clock = clock;
     }
 
-    /// @param directives of instances
+    /// @param directives of instances, with their ordinals expanded
     /// @param unreadable keys about which something is said that this node cannot read: they stay as they are
     /// @param settled whether this node has heard the network: before, it keeps what it had
     /// @param held what it has until now
@@ -93,12 +98,50 @@ public final class LocalInstances {
         }
         place(directives, view.living().values());
         due.keySet().retainAll(directives.stream().map(Directive::key).collect(Collectors.toSet()));
+        watchOrdinals(directives, view, part);
         directives.stream()
                 .sorted((one, other) -> Integer.compare(other.priority(), one.priority()))
                 .forEach(one -> decide(one, view, had.get(one.key()), fences, part));
         held.stream().filter(one -> unreadable.contains(one.component())).forEach(part.terms::add);
         underFence.keySet().retainAll(part.terms.stream().map(Terms::component).collect(Collectors.toSet()));
         return part;
+    }
+
+    private void watchOrdinals(List<Directive> directives, NetworkView view, Part part) {
+        Map<String, List<Directive>> ordinals = directives.stream()
+                .filter(LocalInstances::isOrdinal)
+                .collect(Collectors.groupingBy(Ordinals::signedKey));
+        ordinalRollouts.keySet().retainAll(ordinals.keySet());
+        if (ordinals.isEmpty()) {
+            return;
+        }
+        Map<String, Running> reports = new HashMap<>();
+        view.living().values().stream()
+                .flatMap(one -> one.state().running().stream())
+                .filter(one -> NodeState.isPlaced(one.state()))
+                // A node that could not run it reports that for a while, beside the node that has it.
+                .forEach(one ->
+                        reports.merge(one.component(), one, (a, b) -> a.state().equals(NodeState.UNFIT) ? b : a));
+        ordinals.forEach((key, all) -> {
+            OrdinalRollout rollout = ordinalRollouts.computeIfAbsent(key, _ -> new OrdinalRollout());
+            rollout.look(all, reports, view.nowMillis());
+            if (!rollout.course().isEmpty() && all.getFirst().rollout().isPresent()) {
+                part.courses.put(key, rollout.course());
+            }
+        });
+    }
+
+    private static boolean isOrdinal(Directive directive) {
+        return directive.spread().layout() == ReplicaLayout.ONE_ORDINAL;
+    }
+
+    /// The directed settings, unless this is an ordinal that runs and has to wait for its turn.
+    private Map<String, String> inTurn(Directive directive, Terms had) {
+        return had != null
+                        && isOrdinal(directive)
+                        && !ordinalRollouts.get(Ordinals.signedKey(directive)).isDue(directive.key())
+                ? had.settings()
+                : directive.settings();
     }
 
     /// What this node has: what it holds, and what is stopped for a moment because it needs no fence any more.
@@ -154,18 +197,17 @@ public final class LocalInstances {
                     && (self == null || Placement.mayRun(directive, self));
             part.fenced.put(key, isMine || has && mayStay);
             if (has && part.fenced.get(key)) {
-                add(directive, directive.settings(), part);
+                add(directive, inTurn(directive, held), part);
                 underFence.put(key, part.terms.getLast());
             }
             return;
         }
         Terms had = withoutFence(directive, held);
-        Map<String, String> settings = rolledOut(directive, new HashSet<>(placed), isMine, view, had, part);
+        Map<String, String> settings = isOrdinal(directive) ? inTurn(directive, had) : rolledOut(directive, new HashSet<>(placed), isMine, view, had, part);
         boolean isMaintained = view.living().containsKey(view.self())
                 && view.living().get(view.self()).maintained();
         if (isMine && had != null) {
-            due.remove(key);
-            add(directive, isMaintained ? had.settings() : settings, part);
+            add(directive, ReplicaCounts.with(isMaintained ? had.settings() : settings, replicas(directive, view, had)), part);
         } else if (isMine) {
             // What is missing begins at once.
             boolean isMove = pin.isEmpty() && placement.isServed(key);
@@ -173,7 +215,7 @@ public final class LocalInstances {
             boolean isOwner = pin.flatMap(data -> data.ownedBy(view.self())).isPresent();
             if ((!isMaintained || isOwner) && isSteady(key, isMove, view.nowMillis())) {
                 due.remove(key);
-                add(directive, settings, part);
+                add(directive, ReplicaCounts.with(settings, placement.replicas(key).get(view.self())), part);
             }
         } else if (had != null && isExclusive) {
             // No other node takes over from this one, so there is nothing to wait for.
@@ -186,11 +228,24 @@ public final class LocalInstances {
             }
             // Two of which one is too many might each take itself for that one, if they did not wait.
             if (!isInTheWay && !(isSpare && isSteady(key, true, view.nowMillis()))) {
-                add(directive, had.settings(), part);
+                int kept = placement.spareReplicas(view.self(), directive, ReplicaCounts.of(had.settings()));
+                add(directive, ReplicaCounts.with(had.settings(), kept), part);
             }
         } else {
             due.remove(key);
         }
+    }
+
+    /// How many replicas this node runs: those placed here, and any surplus until other nodes have taken it over.
+    private int replicas(Directive directive, NetworkView view, Terms had) {
+        String key = directive.key();
+        int placed = placement.replicas(key).get(view.self());
+        int surplus = Math.min(ReplicaCounts.of(had.settings()), directive.count()) - placed;
+        boolean isRelieved = surplus > 0 && placement.isRelieved(view.self(), key);
+        boolean isOver = isSteady(key, isRelieved, view.nowMillis());
+        return surplus <= 0 || (isRelieved && isOver)
+                ? placed
+                : placed + placement.spareReplicas(view.self(), directive, surplus);
     }
 
     /// What this node has of an instance that needs no fence; null if nothing.

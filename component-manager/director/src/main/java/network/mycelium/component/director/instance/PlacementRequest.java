@@ -3,7 +3,6 @@ package network.mycelium.component.director.instance;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,8 @@ final class PlacementRequest {
     /// Members that it may run on.
     private final List<Site> selected;
 
-    private final Map<String, Integer> atPlace = new HashMap<>();
+    final Occupancy occupancy;
+    final ExtraReplicas extras;
     private final long hash;
     private final Comparator<Site> better;
 
@@ -34,21 +34,25 @@ final class PlacementRequest {
     /// How many places a pinned instance gets, once [#keepWithData] has run.
     private int limit;
 
-    PlacementRequest(Directive directive, List<Site> selected, Optional<Pin> pin) {
+    PlacementRequest(Directive directive, List<Site> selected, Optional<Pin> pin, Occupancy occupancy) {
         this.pin = pin;
+        this.occupancy = occupancy;
+        this.extras = new ExtraReplicas(directive, sites, occupancy);
         this.directive = directive;
         this.key = directive.key();
         this.selected = selected;
         this.hash = Site.hash(key);
         this.better = Comparator.<Site, Boolean>comparing(
                         site -> !site.unfit(key).isEmpty())
-                .thenComparingInt(this::crowd)
+                .thenComparingInt(occupancy::on)
+                .thenComparingInt(occupancy::around)
                 .thenComparingInt(site -> -site.weight(directive) / CLEARLY)
                 .thenComparingLong(Site::load)
                 .thenComparingLong(site -> site.draw(hash))
                 .thenComparing(site -> site.member.peer());
     }
 
+    /// On how many nodes it should run.
     int wanted() {
         if (pin.isPresent()) {
             return limit;
@@ -56,14 +60,14 @@ final class PlacementRequest {
         return directive.count() == Directive.ALL ? selected.size() : Math.min(directive.count(), selected.size());
     }
 
-    /// How many of it there are at a member's place; 0 where it is spread over nodes alone.
-    private int crowd(Site site) {
-        return directive.spread().label().isEmpty() ? 0 : atPlace.getOrDefault(site.place(directive), 0);
+    /// How many replicas are placed on a node.
+    int replicas(Site site) {
+        return sites.contains(site) ? 1 + extras.on(site) : 0;
     }
 
-    boolean mayStandAt(Site site) {
-        int most = directive.spread().most();
-        return most == 0 || directive.spread().label().isEmpty() || crowd(site) < most;
+    /// Whether all replicas are placed, or every node that could take one has one.
+    boolean isPlaced() {
+        return sites.size() >= wanted() || (extras.total() > 0 && sites.size() + extras.total() >= directive.count());
     }
 
     /// Those that have it and may, whether they should keep it or not.
@@ -131,7 +135,7 @@ final class PlacementRequest {
         Stream<Site> candidates = data.replicated() && sites.size() > 1
                 ? sites.stream().filter(selected::contains)
                 : selected.stream()
-                        .filter(site -> !sites.contains(site) && mayStandAt(site))
+                        .filter(site -> !sites.contains(site) && occupancy.admits(site))
                         .filter(site -> !site.member.state().offer().pressed())
                         .filter(site -> site.placed.fits(directive.needs()));
         return candidates
@@ -147,7 +151,7 @@ final class PlacementRequest {
         while (!left.isEmpty() && sites.size() < wanted()) {
             Site best = left.stream().min(better).orElseThrow();
             left.remove(best);
-            if (best.placed.fits(directive.needs()) && mayStandAt(best)) {
+            if (best.placed.fits(directive.needs()) && occupancy.admits(best)) {
                 place(best);
             }
         }
@@ -159,7 +163,7 @@ final class PlacementRequest {
     boolean fill() {
         Optional<Site> best = selected.stream()
                 .filter(site -> !sites.contains(site))
-                .filter(site -> site.placed.fits(directive.needs()) && mayStandAt(site))
+                .filter(site -> site.placed.fits(directive.needs()) && occupancy.admits(site))
                 .filter(site -> !site.member.state().offer().pressed() || site.holds(key))
                 .min(Comparator.<Site, Boolean>comparing(
                                 site -> !site.unfit(key).isEmpty())
@@ -169,6 +173,7 @@ final class PlacementRequest {
                                 site -> pin.isPresent() && site.member.state().ledger() == 0)
                         .thenComparing(better));
         best.ifPresent(this::begin);
+        extras.yieldSurplus();
         return best.isPresent();
     }
 
@@ -183,18 +188,19 @@ final class PlacementRequest {
     private void place(Site site) {
         sites.add(site);
         site.placed.add(directive.needs());
-        atPlace.merge(site.place(directive), 1, Integer::sum);
+        occupancy.change(site, 1);
     }
 
     private void leave(Site site) {
         sites.remove(site);
         site.placed.remove(directive.needs());
-        atPlace.merge(site.place(directive), -1, Integer::sum);
+        occupancy.change(site, -1);
     }
 
     /// Whether it runs well where it should and nowhere else, and may move.
     boolean isSettled() {
         return directive.once() == Directive.Once.NO
+                && extras.total() == 0
                 && pin.isEmpty()
                 && directive.count() != Directive.ALL
                 && sites.size() == wanted()
@@ -233,7 +239,7 @@ final class PlacementRequest {
 
     private boolean isClearlyBetter(Site best, Site worst) {
         boolean isSamePlace = best.place(directive).equals(worst.place(directive));
-        int thinner = isSamePlace ? 1 : crowd(worst) - crowd(best);
+        int thinner = isSamePlace ? 1 : occupancy.around(worst) - occupancy.around(best);
         if (!directive.spread().label().isEmpty() && thinner != 1) {
             return thinner > 1;
         }

@@ -6,7 +6,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import network.mycelium.component.Directive;
 
 /// The settings of an instance, seen as a version: so they are rolled out as versions of components are.
@@ -15,10 +14,10 @@ public final class Revisions {
 
     private Revisions() {}
 
-    /// The version that stands for settings, the same on every node.
+    /// The version that stands for settings, the same on every node, however many replicas it runs.
     public static String of(Map<String, String> settings) {
         MessageDigest digest = sha256();
-        new TreeMap<>(settings).forEach((key, value) -> {
+        ReplicaCounts.with(settings, 1).forEach((key, value) -> {
             for (String text : new String[] {key, value}) {
                 byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
                 digest.update(Integer.toString(bytes.length).getBytes(StandardCharsets.US_ASCII));

@@ -23,10 +23,10 @@ final class Site {
     private final Map<String, Running> says = new HashMap<>();
     private long load;
 
-    Site(LiveMember member) {
+    Site(LiveMember member, int mostInstances) {
         this.member = member;
-        this.placed = new Reserved(member.state().offer());
-        this.taken = new Reserved(member.state().offer());
+        this.placed = new Reserved(member.state().offer(), mostInstances);
+        this.taken = new Reserved(member.state().offer(), mostInstances);
         this.seed = hash(member.peer());
         for (Running one : member.state().running()) {
             if (one.component().indexOf('/') > 0 && NodeState.isPlaced(one.state())) {
@@ -44,6 +44,16 @@ final class Site {
     /// Keys of those that it has, each once whatever else it says of them.
     List<String> held() {
         return says.keySet().stream().filter(this::holds).toList();
+    }
+
+    /// How many replicas of the instance it has.
+    int replicas(String key) {
+        return holds(key) ? says.get(key).replicas() : 0;
+    }
+
+    /// Whether its version runs one replica of an instance at most, and no other layout.
+    boolean isLegacy() {
+        return member.state().offer().legacy();
     }
 
     boolean isHealthy(String key) {

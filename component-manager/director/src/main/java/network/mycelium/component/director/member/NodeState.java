@@ -223,11 +223,13 @@ public record NodeState(
     }
 
     private static ProtoWriter entry(Running one, int reasonLength) {
-        return new ProtoWriter()
+        var entry = new ProtoWriter()
                 .text(1, one.component())
                 .text(2, one.version())
                 .text(3, one.state())
-                .text(4, Texts.reason(one.problem(), reasonLength));
+                .text(4, Texts.reason(one.problem(), reasonLength))
+                ;
+        return one.replicas() > 1 ? entry.varint(5, one.replicas()) : entry;
     }
 
     /// What a member said of itself; whatever of that is not understood is left out, and named in `problem`.
@@ -341,7 +343,15 @@ public record NodeState(
         }
 
         private void running(ProtoReader in, boolean isInstance) {
-            String[] texts = texts(in, 4);
+            String[] texts = {"", "", "", ""};
+            int replicas = 1;
+            for (int field; (field = in.next()) != 0; ) {
+                if (field <= texts.length) {
+                    texts[field - 1] = in.utf8();
+                } else if (field == 5) {
+                    replicas = Math.clamp(in.varint(), 1, MAX_RUNNING);
+                }
+            }
             if (running.size() >= MAX_RUNNING) {
                 throw new IllegalArgumentException("more than %d components".formatted(MAX_RUNNING));
             }
@@ -351,7 +361,7 @@ public record NodeState(
                 throw new IllegalArgumentException("invalid instance \"%s\"".formatted(texts[0]));
             }
             checkVersion(texts[1], isInstance && PLACED.contains(texts[2]) ? ACTIVE : texts[2]);
-            running.add(new Running(texts[0], texts[1], texts[2], Texts.reason(texts[3], MAX_REASON)));
+            running.add(new Running(texts[0], texts[1], texts[2], Texts.reason(texts[3], MAX_REASON), replicas));
         }
 
         private static void checkVersion(String version, String state) {

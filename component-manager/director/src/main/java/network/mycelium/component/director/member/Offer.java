@@ -15,7 +15,8 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param processors thousandths
 /// @param devices how many of each kind
 /// @param pressed whether its memory is short whatever was reserved: it keeps what it has and takes nothing new
-public record Offer(long memoryMiB, int processors, Map<String, Integer> devices, boolean pressed) {
+/// @param legacy whether its version places at most one replica on a node, and knows no other layout
+public record Offer(long memoryMiB, int processors, Map<String, Integer> devices, boolean pressed, boolean legacy) {
     /// Of a node that takes no instances.
     public static final Offer NONE = new Offer(0, 0, Map.of(), false);
 
@@ -25,8 +26,12 @@ public record Offer(long memoryMiB, int processors, Map<String, Integer> devices
         devices = Collections.unmodifiableMap(new TreeMap<>(devices));
     }
 
+    public Offer(long memoryMiB, int processors, Map<String, Integer> devices, boolean pressed) {
+        this(memoryMiB, processors, devices, pressed, false);
+    }
+
     public boolean isNone() {
-        return equals(NONE);
+        return memoryMiB == 0 && processors == 0 && devices.isEmpty() && !pressed;
     }
 
     /// How much of this an instance takes, in ten-thousandths of what it takes most of; one that says nothing takes
@@ -42,13 +47,14 @@ public record Offer(long memoryMiB, int processors, Map<String, Integer> devices
         var out = new ProtoWriter().varint(1, memoryMiB).varint(2, processors);
         devices.forEach(
                 (name, count) -> out.message(3, new ProtoWriter().text(1, name).varint(2, count)));
-        return out.varint(4, pressed ? 1 : 0);
+        return out.varint(4, pressed ? 1 : 0).varint(5, legacy ? 0 : 1);
     }
 
     static Offer parse(ProtoReader in) {
         long memory = 0;
         long processors = 0;
         boolean pressed = false;
+        boolean legacy = true;
         Map<String, Integer> devices = new TreeMap<>();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
@@ -56,11 +62,12 @@ public record Offer(long memoryMiB, int processors, Map<String, Integer> devices
                 case 2 -> processors = in.varint();
                 case 3 -> InstanceCodec.device(in.message(), devices);
                 case 4 -> pressed = in.varint() != 0;
+                case 5 -> legacy = in.varint() == 0;
                 default -> {}
             }
         }
         devices.keySet().removeIf(name -> !InstanceCodec.isDevice(name));
         return new Offer(
-                Math.clamp(memory, 0, MAX_MEMORY), (int) Math.clamp(processors, 0, 1L << 30), devices, pressed);
+                Math.clamp(memory, 0, MAX_MEMORY), (int) Math.clamp(processors, 0, 1L << 30), devices, pressed, legacy);
     }
 }

@@ -18,7 +18,9 @@ import network.mycelium.component.ComponentException;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director.RefusedException;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.instance.Explanation;
+import network.mycelium.component.director.instance.InstancePlacement;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.ObservedState;
 import network.mycelium.component.director.member.Placement;
@@ -160,6 +162,10 @@ public final class DirectivePublisher {
 
     private Directive withHomes(Directive directive, Optional<Directive> before) {
         List<LiveMember> heard = observed.heard();
+        if (directive.spread().layout() == ReplicaLayout.ORDINALS) {
+            InstancePlacement placement = explained(directive, heard).instances();
+            return Homes.assignOrdinals(directive, before, state.get(), one -> placement.of(one.key()));
+        }
         return Homes.assign(
                 directive,
                 before,

@@ -9,11 +9,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.State;
 import network.mycelium.component.Directive.State.Home;
 import network.mycelium.component.Directive.State.Kind;
+import network.mycelium.component.Ordinals;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.state.StateBinding.Start;
 
 /// Computes the homes that a stateful directive is signed with.
@@ -66,6 +69,28 @@ public final class Homes {
         return carried.with(new State(kind, List.copyOf(homes.values())));
     }
 
+    /// The same for a directive with ordinals, each of which has one home.
+    ///
+    /// @param placement gives the nodes that one ordinal would be placed on now
+    public static Directive assignOrdinals(
+            Directive directive, Optional<Directive> before, StateView view, Function<Directive, List<String>> placement) {
+        Directive carried = carried(directive, before);
+        Map<Integer, Home> homes = new TreeMap<>();
+        carried.state().homes().forEach(home -> homes.put(home.replica(), home));
+        IntStream.range(0, carried.count()).forEach(ordinal -> {
+            Optional<Directive> old = before.filter(one -> ordinal < one.count()).map(one -> Ordinals.of(one, ordinal));
+            assign(Ordinals.of(carried, ordinal), old, view, placement, _ -> false)
+                    .state()
+                    .homes()
+                    .forEach(home -> homes.put(ordinal, renumbered(home, ordinal)));
+        });
+        return carried.with(new State(carried.state().kind(), List.copyOf(homes.values())));
+    }
+
+    private static Home renumbered(Home home, int replica) {
+        return new Home(replica, home.peer(), home.generation(), home.start());
+    }
+
     /// A directive that says nothing of state keeps what the one before said.
     public static Directive carried(Directive directive, Optional<Directive> before) {
         State old = before.map(Directive::state).orElse(State.UNDECLARED);
@@ -84,6 +109,15 @@ public final class Homes {
     public static Directive choose(Directive directive, StateView view, int replica, String peer, boolean empty) {
         if (directive.concernsAll() || directive.state().kind() == Kind.NONE) {
             throw new IllegalArgumentException(directive.key() + " has no data that pins a replica to a node.");
+        }
+        if (directive.spread().layout() == ReplicaLayout.ORDINALS) {
+            boolean hasHome = directive.state().homes().stream().anyMatch(home -> home.replica() == replica);
+            if (!hasHome && (replica < 0 || replica >= directive.count())) {
+                throw new IllegalArgumentException(directive.key() + " has no such replica.");
+            }
+            Home home = choose(Ordinals.of(directive, replica), view, 0, peer, empty).state().homes().getFirst();
+            var chosen = new State(directive.state().kind(), List.of(renumbered(home, replica)));
+            return carried(directive.with(chosen), Optional.of(directive));
         }
         List<Binding> known = view.bindings(directive);
         boolean exists = (replica >= 0 && replica < Math.max(1, directive.count()))

@@ -12,6 +12,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.RefusedException;
+import network.mycelium.component.Ordinals;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.StateBinding;
 import org.osgi.service.component.annotations.Activate;
@@ -34,7 +35,9 @@ public final class NetworkStates implements InstanceStates {
     public List<Located> copies() {
         StateView view = ledger.view();
         Map<String, Directive> directives =
-                director.directives().stream().collect(Collectors.toMap(Directive::key, Function.identity()));
+                director.directives().stream()
+                .flatMap(one -> Ordinals.expand(one).stream())
+                .collect(Collectors.toMap(Directive::key, Function.identity(), (first, _) -> first));
         Map<String, NodeReport> nodes =
                 director.nodes().stream().collect(Collectors.toMap(NodeReport::peer, Function.identity()));
         List<Located> all = new ArrayList<>();

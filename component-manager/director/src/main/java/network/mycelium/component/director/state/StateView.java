@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.State.Kind;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.state.InstanceStates.Role;
 import network.mycelium.component.state.StateCopy;
 
@@ -58,7 +60,11 @@ public final class StateView {
     /// Empty if the instance may run anywhere. One that runs on all nodes has no replica that could move.
     public Optional<Pin> pin(Directive directive) {
         Kind kind = directive.state().kind();
-        if (kind == Kind.NONE || directive.instance().isEmpty() || directive.concernsAll()) {
+        ReplicaLayout layout = directive.spread().layout();
+        if (kind == Kind.NONE
+                || directive.instance().isEmpty()
+                || directive.concernsAll()
+                || layout == ReplicaLayout.ORDINALS) {
             return Optional.empty();
         }
         List<Binding> all = bindings(directive);
@@ -68,10 +74,15 @@ public final class StateView {
         }
         boolean replicated =
                 kind == Kind.UNDECLARED ? all.stream().anyMatch(Binding::replicated) : kind == Kind.REPLICATED;
-        int replicas = replicated ? Math.min(1, directive.count()) : directive.count();
+        int replicas = replicated || layout == ReplicaLayout.TOGETHER ? Math.min(1, directive.count()) : directive.count();
         List<Binding> wanted =
                 all.stream().filter(one -> one.replica() < replicas).toList();
         return Optional.of(new Pin(wanted, replicas - wanted.size(), replicated, held));
+    }
+
+    /// The peer ids of the nodes that have a usable copy under this key.
+    public Set<String> holders(String key) {
+        return Collections.unmodifiableSet(copies.getOrDefault(key, Map.of()).keySet());
     }
 
     /// The directive as it is carried out. During a move two nodes have the instance, so the component fences it.

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director.Ignored;
+import network.mycelium.component.Ordinals;
 import network.mycelium.component.Roles.Decision;
 import network.mycelium.component.Roles.Role;
 import network.mycelium.identity.Member;
@@ -52,6 +53,16 @@ public final class DesiredState {
             return given.stream()
                     .filter(one -> !one.instance().isEmpty() && !nowhere.contains(one.component()))
                     .toList();
+        }
+
+        /// The same with ordinals in place of the directives that have them. A signed directive wins a key.
+        public Directives expanded() {
+            Set<String> signed = given.stream().map(Directive::key).collect(Collectors.toSet());
+            List<Directive> all = given.stream()
+                    .flatMap(one -> Ordinals.expand(one).stream()
+                            .filter(derived -> derived.key().equals(one.key()) || !signed.contains(derived.key())))
+                    .toList();
+            return new Directives(all, withdrawn, ignored);
         }
 
         /// The same with each directive replaced.

@@ -15,6 +15,7 @@ import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Directive.Spread;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
@@ -38,6 +39,9 @@ public final class DirectiveCodec {
     private static final int PREFER = 15;
     private static final int STATE = 16;
 
+    /// Added to `once` for the layouts that older versions would run with the wrong data. They refuse the value.
+    private static final int NEW_LAYOUT = 16;
+
     private DirectiveCodec() {}
 
     /// The body of a statement that takes a directive back.
@@ -59,10 +63,14 @@ public final class DirectiveCodec {
         out.varint(8, directive.selector().least().memoryMiB());
         out.varint(9, directive.selector().least().processors());
         DirectedSettings.write(directive.settings(), out, SETTINGS);
-        out.varint(ONCE, directive.once().ordinal());
+        out.varint(ONCE, directive.once().ordinal() + marker(directive.spread()));
         InstanceCodec.write(directive, out, NEEDS, SPREAD, PREFER);
         StateCodec.write(directive, out, PREFER, STATE);
         return out.toBytes();
+    }
+
+    private static long marker(Spread spread) {
+        return spread.layout() == ReplicaLayout.SPREAD ? 0 : NEW_LAYOUT;
     }
 
     private static Once once(long read) {
@@ -181,10 +189,11 @@ public final class DirectiveCodec {
         directive.rollout().ifPresent(rollout -> DirectedSettings.checkBounds(rollout.before(), isInstance));
         InstanceCodec.check(directive);
         StateCodec.check(directive);
-        if (directive.once() != Once.NO && (directive.count() > 1 || directive.concernsAll())) {
+        boolean isOne = directive.once() != Once.NO && directive.spread().layout() != ReplicaLayout.ORDINALS;
+        if (isOne && (directive.count() > 1 || directive.concernsAll())) {
             throw new IllegalArgumentException("What must run once runs on 1 node, or on none");
         }
-        if (directive.once() != Once.NO && directive.rollout().isPresent()) {
+        if (isOne && directive.rollout().isPresent()) {
             throw new IllegalArgumentException("What must run once is not rolled out in waves: there is one of it");
         }
     }
@@ -272,7 +281,7 @@ public final class DirectiveCodec {
                 statement.issued(),
                 statement.signers().stream().map(Object::toString).toList(),
                 settings,
-                once(once),
+                once(once - marker(spread)),
                 key.instance(),
                 needs,
                 spread,

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.mycelium.component.Directive;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.Roles.Role;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.StatementDescriber;
@@ -89,9 +90,15 @@ public final class DirectorStatementDescriber implements StatementDescriber {
             facts.add("needs %d MiB and %s CPUs".formatted(needs.memoryMiB(), needs.processors()));
             pairs("needs ", needs.devices(), facts);
         }
-        if (!directive.spread().equals(Directive.Spread.NODES)) {
-            facts.add("spread %s=%d"
-                    .formatted(directive.spread().label(), directive.spread().most()));
+        Directive.Spread spread = directive.spread();
+        if (!spread.label().isEmpty() || spread.most() != 0) {
+            facts.add("spread %s=%d".formatted(spread.label(), spread.most()));
+        }
+        if (spread.perNode() > 1) {
+            facts.add(spread.perNode() == Integer.MAX_VALUE ? "several per node" : spread.perNode() + " per node");
+        }
+        if (spread.layout() != ReplicaLayout.SPREAD) {
+            facts.add("layout " + spread.layout().name().toLowerCase(Locale.ROOT));
         }
         directive.prefer().forEach(one -> facts.add("prefer %s:%d".formatted(one.members(), one.weight())));
     }

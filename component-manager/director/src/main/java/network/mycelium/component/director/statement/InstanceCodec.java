@@ -8,6 +8,8 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Preference;
 import network.mycelium.component.Directive.Spread;
+import network.mycelium.component.Directive.State.Kind;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
@@ -23,6 +25,7 @@ public final class InstanceCodec {
     private static final int MAX_TEXT = 128;
     static final int MAX_WEIGHT = 100;
     private static final int MAX_AT_PLACE = 1_000_000;
+    private static final int MAX_ORDINALS = 1_000;
     private static final Pattern DEVICE = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
 
     private InstanceCodec() {}
@@ -78,10 +81,30 @@ public final class InstanceCodec {
         }
         check(directive.needs());
         check(directive.spread());
+        checkLayout(directive);
         if (directive.prefer().size() > MAX_PREFERENCES) {
             throw new IllegalArgumentException("An instance has at most %d preferences".formatted(MAX_PREFERENCES));
         }
         directive.prefer().forEach(InstanceCodec::check);
+    }
+
+    private static void checkLayout(Directive directive) {
+        Spread spread = directive.spread();
+        Kind kind = directive.state().kind();
+        boolean isValid = switch (spread.layout()) {
+            case SPREAD -> spread.perNode() == 1 || kind == Kind.NONE;
+            case TOGETHER -> kind == Kind.PER_REPLICA && !directive.concernsAll();
+            case ORDINALS, ONE_ORDINAL ->
+                (kind == Kind.NONE || kind == Kind.PER_REPLICA)
+                        && !directive.concernsAll()
+                        && directive.count() <= MAX_ORDINALS
+                        && Directive.isInstance(directive.instance() + "." + (MAX_ORDINALS - 1));
+        };
+        if (!isValid) {
+            throw new IllegalArgumentException(
+                    "The layout %s with %d replicas on a node does not suit the name, count or state %s of %s"
+                            .formatted(spread.layout(), spread.perNode(), kind, directive.key()));
+        }
     }
 
     private static void check(Needs needs) {
@@ -110,6 +133,9 @@ public final class InstanceCodec {
                 || spread.most() > MAX_AT_PLACE) {
             throw new IllegalArgumentException(
                     "An instance is spread over the values of one label, such as zone, with 0 or more at each");
+        }
+        if (spread.perNode() < 1 || spread.layout() == ReplicaLayout.ONE_ORDINAL) {
+            throw new IllegalArgumentException("An instance allows 1 or more replicas on a node, and is signed whole");
         }
     }
 
@@ -140,11 +166,12 @@ public final class InstanceCodec {
             out.message(needs, message);
         }
         if (!directive.spread().equals(Spread.NODES)) {
-            out.message(
-                    spread,
-                    new ProtoWriter()
-                            .text(1, directive.spread().label())
-                            .varint(2, directive.spread().most()));
+            Spread over = directive.spread();
+            var message = new ProtoWriter().text(1, over.label()).varint(2, over.most());
+            if (over.perNode() > 1 || over.layout() != ReplicaLayout.SPREAD) {
+                message.varint(3, over.perNode()).varint(4, over.layout().ordinal());
+            }
+            out.message(spread, message);
         }
         directive
                 .prefer()
@@ -191,8 +218,23 @@ public final class InstanceCodec {
     }
 
     static Spread spread(ProtoReader in) {
-        Counted read = counted(in);
-        return new Spread(read.text, read.number);
+        String label = "";
+        long[] numbers = new long[5];
+        for (int field; (field = in.next()) != 0; ) {
+            switch (field) {
+                case 1 -> label = in.utf8();
+                case 2, 3, 4 -> numbers[field] = in.varint();
+                default -> {}
+            }
+        }
+        if (numbers[4] < 0 || numbers[4] >= ReplicaLayout.values().length) {
+            throw new IllegalArgumentException("unknown layout %d of an instance".formatted(numbers[4]));
+        }
+        return new Spread(
+                label,
+                Math.clamp(numbers[2], -1, Integer.MAX_VALUE),
+                Math.clamp(numbers[3], 1, Integer.MAX_VALUE),
+                ReplicaLayout.values()[(int) numbers[4]]);
     }
 
     static void preference(byte[] message, List<Preference> into) {

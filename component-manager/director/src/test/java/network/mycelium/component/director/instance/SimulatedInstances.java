@@ -17,6 +17,8 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.Director.Running;
+import network.mycelium.component.Ordinals;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.member.FailureDetector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Members;
@@ -46,6 +48,7 @@ final class SimulatedInstances {
         boolean alive;
         boolean frozen;
         boolean maintained;
+        Offer offer = OFFER;
         private List<RolloutState> disk = List.of();
         /// What it has, with since when.
         Map<String, Terms> terms = new TreeMap<>();
@@ -74,12 +77,13 @@ final class SimulatedInstances {
                             !isHealthy(one.component())
                                     ? NodeState.STARTING
                                     : isBad(one) ? NodeState.FAILED : NodeState.ACTIVE,
-                            "")));
+                            "",
+                            ReplicaCounts.of(one.settings()))));
             LiveMember plain = Members.heard(
                     Members.member(number, Access.STANDARD, List.of("hypha"), Map.of("zone", "z" + number % 3)),
                     now,
                     running.toArray(Running[]::new));
-            return new LiveMember(plain.member(), plain.state().with(OFFER), plain.roles(), maintained, now);
+            return new LiveMember(plain.member(), plain.state().with(offer), plain.roles(), maintained, now);
         }
 
         private boolean isBad(Terms one) {
@@ -100,7 +104,7 @@ final class SimulatedInstances {
             List<LiveMember> living = detector.look(now, List.copyOf(inbox.values()), everybody);
             var view = Members.view(now, now - booted >= 4_000, number, living, everybody.size());
             LocalInstances.Part part =
-                    local.decide(directives, Set.of(), view, view.settled(), List.copyOf(terms.values()), Set.of());
+                    local.decide(expanded(), Set.of(), view, view.settled(), List.copyOf(terms.values()), Set.of());
             Map<String, Terms> next = new TreeMap<>();
             part.terms().forEach(one -> next.put(one.component(), one));
             next.forEach((key, one) -> {
@@ -136,6 +140,24 @@ final class SimulatedInstances {
         this.everybody = IntStream.range(0, size).mapToObj(Members::id).collect(Collectors.toSet());
         this.parts = new int[size];
         nodes.forEach(Node::boot);
+    }
+
+    private List<Directive> expanded() {
+        return directives.stream().flatMap(one -> Ordinals.expand(one).stream()).toList();
+    }
+
+    /// How many replicas of an instance each node has.
+    List<Integer> replicas(String name) {
+        return nodes.stream()
+                .map(node -> node.terms.get("containers/" + name))
+                .map(terms -> terms == null ? 0 : ReplicaCounts.of(terms.settings()))
+                .toList();
+    }
+
+    /// An instance without data, of which a node takes any number of replicas.
+    static Directive stacked(String name, int count, int memory, ReplicaLayout layout) {
+        return instance(name, count, 0, memory, new Spread("", 0, Integer.MAX_VALUE, layout))
+                .with(Directive.State.of(Directive.State.Kind.NONE));
     }
 
     static Directive instance(String name, int count, int priority, int memory, Spread spread) {

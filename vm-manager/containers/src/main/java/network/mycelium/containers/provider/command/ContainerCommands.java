@@ -172,7 +172,7 @@ public final class ContainerCommands implements CommandGroup {
         Table table = Table.of("deployment", "container", "state", "health", "restarts", "problem");
         Map<String, Container> known = new LinkedHashMap<>();
         all().forEach(container -> known.put(container.id(), container));
-        deployments.instances().forEach((instance, health) -> {
+        deployments.healthOfEach().forEach((instance, health) -> {
             Optional<Container> container = deployments.find(instance);
             container.ifPresent(there -> known.remove(there.id()));
             table.row(

@@ -29,11 +29,11 @@ final class LogFollower {
 
     private final Reach reach;
     private final PrintStream out;
-    private final Instant begun = Instant.now();
-    /// By the nodes' peer ids, too; each tells whether nothing more comes while its node has a container.
+    private Instant begun = Instant.now();
+    /// By [#key], too; each tells whether nothing more comes while its node has a container.
     private final Map<String, Future<Boolean>> readers = new HashMap<>();
 
-    /// Where there are any now, by the nodes' peer ids.
+    /// Where there are any now, by [#key].
     private volatile Map<String, Place> places = Map.of();
 
     LogFollower(Reach reach, PrintStream out) {
@@ -68,15 +68,31 @@ final class LogFollower {
 
     /// @return whether there is more to come
     private boolean look(Optional<List<Place>> now, ExecutorService threads, Function<Place, Request> request) {
-        places = now.orElse(List.of()).stream().collect(Collectors.toMap(Place::node, place -> place, (a, b) -> a));
+        places = now.orElse(List.of()).stream().collect(Collectors.toMap(LogFollower::key, place -> place, (a, b) -> a));
+        for (String key : readers.keySet().stream().filter(this::isRenamed).toList()) {
+            readers.remove(key).cancel(true);
+            // What the node wrote until now was printed.
+            begun = Instant.now();
+        }
         // It may come back to a node that it left.
         readers.entrySet()
                 .removeIf(reader -> reader.getValue().state() == Future.State.SUCCESS
                         && !(reader.getValue().resultNow() && places.containsKey(reader.getKey())));
-        places.forEach((node, place) ->
-                readers.computeIfAbsent(node, _ -> threads.submit(() -> read(place, request.apply(place)))));
+        places.forEach((key, place) ->
+                readers.computeIfAbsent(key, _ -> threads.submit(() -> read(place, request.apply(place)))));
         boolean over = readers.values().stream().allMatch(Future::isDone);
         return !over || now.isPresent() && places.isEmpty();
+    }
+
+    private static String key(Place place) {
+        return place.node() + " " + place.container();
+    }
+
+    /// Whether a replica is now read under another name: `DEPLOYMENT` while it is alone on its node, and
+    /// `DEPLOYMENT/NUMBER` otherwise.
+    private boolean isRenamed(String key) {
+        return !places.containsKey(key)
+                && places.keySet().stream().anyMatch(other -> other.startsWith(key + "/") || key.startsWith(other + "/"));
     }
 
     private static Request since(Place place, Instant moment) {
@@ -104,7 +120,7 @@ final class LogFollower {
                     return true;
                 } catch (IOException e) {
                     // Asked again until it answers, or is replaced.
-                    if (places.containsKey(place.node())
+                    if (places.containsKey(key(place))
                             && !String.valueOf(e.getMessage()).equals(problem)
                             && !out.checkError()) {
                         problem = String.valueOf(e.getMessage());
@@ -113,7 +129,7 @@ final class LogFollower {
                 }
                 next = since(place, Instant.now());
                 Thread.sleep(LOOK);
-            } while (places.containsKey(place.node()));
+            } while (places.containsKey(key(place)));
             return false;
         }
     }
@@ -121,6 +137,6 @@ final class LogFollower {
     /// One alone need not be told from others.
     private String name(Place place) {
         Map<String, Place> now = places;
-        return now.size() < 2 ? "" : now.getOrDefault(place.node(), place).name() + "  ";
+        return now.size() < 2 ? "" : now.getOrDefault(key(place), place).name() + "  ";
     }
 }

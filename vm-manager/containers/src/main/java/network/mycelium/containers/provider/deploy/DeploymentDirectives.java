@@ -17,7 +17,6 @@ import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.Preference;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
-import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.Directive.State;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
@@ -216,6 +215,7 @@ public final class DeploymentDirectives {
     private Directive assigned(Document document) {
         Deployment deployment = document.deployment();
         Placement placement = deployment.placement();
+        ReplicaLayouts.check(document, all());
         Directive before = all().get(deployment.instance());
         int gpus = (int) deployment.resources().devices().stream()
                 .filter(device -> device.startsWith(DEVICE))
@@ -242,7 +242,7 @@ public final class DeploymentDirectives {
                                 reserved.memoryMiB(),
                                 reserved.processors(),
                                 gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
-                        new Spread(placement.spread(), placement.most()),
+                        ReplicaLayouts.spread(deployment),
                         preferences(deployment))
                 .with(State.of(state(deployment)));
     }
@@ -275,7 +275,8 @@ public final class DeploymentDirectives {
 
     private Optional<Rollout> rollout(Deployment deployment, Directive before) {
         boolean same = standing(before).deployment().container().equals(deployment.container());
-        if (same || deployment.job().isPresent() || before.count() == 0 || deployment.replicas() == 0 || deployment.singleton()) {
+        boolean isOne = deployment.singleton() && !deployment.replication().stateful();
+        if (same || deployment.job().isPresent() || before.count() == 0 || deployment.replicas() == 0 || isOne) {
             return Optional.empty();
         }
         Update update = deployment.update();

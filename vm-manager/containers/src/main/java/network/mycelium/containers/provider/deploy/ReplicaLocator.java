@@ -9,8 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Ordinals;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
@@ -26,6 +30,9 @@ import org.osgi.service.component.annotations.Reference;
 /// On which nodes the containers of a deployment are. Thread-safe.
 @Component(service = ReplicaLocator.class)
 public final class ReplicaLocator {
+    /// Behind its number a replica of a blue-green deployment has its revision.
+    private static final Pattern NUMBER = Pattern.compile("-(\\d+)(-r\\d+)?$");
+
     private final Supplier<List<ServiceView>> services;
     private final Director director;
     private final Function<String, Optional<Place>> here;
@@ -125,25 +132,59 @@ public final class ReplicaLocator {
         return all(view, nodes).stream()
                 .filter(place -> parts.length == 1
                         || place.name().equals(parts[1])
-                        // Behind its number a replica of a blue-green deployment has its revision.
-                        || place.name().replaceFirst("-r[0-9]+$", "").endsWith("-" + parts[1])
+                        || number(place.name()).equals(parts[1])
                         || parts[1].equals(nodes.get(place.node())))
                 .toList();
     }
 
+    /// The number in a replica's name; the whole name if it has none.
+    static String number(String name) {
+        Matcher number = NUMBER.matcher(name);
+        return number.find() ? number.group(1) : name;
+    }
+
     private List<Place> all(ServiceView view, Map<String, String> nodes) {
         String instance = instance(view);
-        List<Place> all = new ArrayList<>(view.replicas().stream()
+        Optional<Directive> directive = director.directives().stream()
+                .filter(one -> one.key().equals(DeploymentDirectives.key(instance)))
+                .findFirst();
+        List<Replica> known = view.replicas().stream()
                 .sorted(Comparator.comparing((Replica replica) -> !replica.serving()))
-                .map(replica -> new Place(replica.name(), replica.node(), instance))
-                .toList());
-        director.directives().stream()
-                .filter(directive -> directive.key().equals("containers/" + instance))
+                .toList();
+        if (directive.filter(one -> one.spread().layout() == ReplicaLayout.ORDINALS).isPresent()) {
+            return ordinals(view.name(), known, directive.get());
+        }
+        Map<String, Integer> placed = directive
                 // A VM's standby has neither log nor console.
-                .filter(directive -> all.isEmpty() || !isMachine(directive))
-                .flatMap((Directive directive) -> director.placement(directive).stream())
-                .filter(node -> all.stream().noneMatch(place -> place.node().equals(node)))
+                .filter(one -> known.isEmpty() || !isMachine(one))
+                .map(director::replicas)
+                .orElse(Map.of());
+        List<Place> all = new ArrayList<>();
+        for (Replica replica : known) {
+            // Older versions have one replica, and know it by its deployment alone.
+            boolean isAlone = placed.getOrDefault(replica.node(), 0) <= 1
+                    && known.stream()
+                            .filter(other -> other.node().equals(replica.node()))
+                            .allMatch(other -> number(other.name()).equals(number(replica.name())));
+            all.add(new Place(replica.name(), replica.node(), isAlone ? instance : instance + "/" + number(replica.name())));
+        }
+        placed.keySet().stream()
+                .filter(node -> known.stream().noneMatch(replica -> replica.node().equals(node)))
                 .forEach(node -> all.add(new Place(instance + "@" + nodes.getOrDefault(node, node), node, instance)));
+        return all;
+    }
+
+    private List<Place> ordinals(String name, List<Replica> known, Directive directive) {
+        List<Place> all = new ArrayList<>();
+        known.forEach(replica ->
+                all.add(new Place(replica.name(), replica.node(), directive.instance() + "." + number(replica.name()))));
+        for (int ordinal = 0; ordinal < directive.count(); ordinal++) {
+            Directive one = Ordinals.of(directive, ordinal);
+            String replica = name + "-" + ordinal;
+            if (all.stream().noneMatch(place -> place.container().equals(one.instance()))) {
+                director.placement(one).forEach(node -> all.add(new Place(replica, node, one.instance())));
+            }
+        }
         return all;
     }
 

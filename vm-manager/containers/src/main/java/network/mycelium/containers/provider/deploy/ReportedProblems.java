@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.Ordinals;
 
 /// Why the replicas of a deployment are missing or not ready.
 public final class ReportedProblems {
@@ -23,10 +24,12 @@ public final class ReportedProblems {
     /// What one node reports. Reports about the rollout of an earlier directive are omitted.
     public static Stream<String> on(NodeReport node, Directive directive) {
         return node.components().stream()
-                .filter(running -> running.component().equals(directive.key())
+                .filter(running -> Ordinals.covers(directive, running.component())
                         && !running.problem().isEmpty())
                 .filter(running -> !Set.of("REJECTED", "HALTED").contains(running.state())
                         || running.version().equals(Long.toString(directive.sequence())))
-                .map(Director.Running::problem);
+                .map(running -> running.component().equals(directive.key())
+                        ? running.problem()
+                        : "replica %s: %s".formatted(running.component().substring(directive.key().length() + 1), running.problem()));
     }
 }

@@ -42,14 +42,15 @@ public record RolloutWait(
             long now = nanos.getAsLong();
             String problems = String.join("; ", ReportedProblems.of(director, directive, director.nodes()));
             if (now - begun > SETTLED
-                    && directive.rollout().isEmpty()
+                    // The nodes roll back a failed update, except that of stateful replicas.
+                    && (directive.rollout().isEmpty() || deployment.replication().stateful())
                     && problems.contains(LocalDeployments.CRASH_LOOP)) {
                 throw new IllegalStateException(
                         "%s is in a crash loop. %s%nThe node keeps restarting it. See `container logs %s`."
                                 .formatted(deployment.instance(), problems, deployment.instance()));
             }
             if (director.shortfall(directive).isEmpty()
-                    || serving < Math.min(wanted, director.placement(directive).size())) {
+                    || serving < Math.min(wanted, placed(directive))) {
                 placed = now;
             } else if (now - placed > SETTLED) {
                 throw new IllegalStateException(
@@ -88,13 +89,29 @@ public record RolloutWait(
         });
     }
 
+    private int placed(Directive directive) {
+        return director.replicas(directive).values().stream().mapToInt(Integer::intValue).sum();
+    }
+
     private long serving(Deployment deployment) {
-        return services.apply(deployment).stream()
+        return ready(deployment, services.apply(deployment), deployment.revision());
+    }
+
+    /// How many replicas serve, of this revision or a later one. The containers of one replica count once.
+    public static long ready(Deployment deployment, Optional<ServiceView> service, long revision) {
+        return service.stream()
                 .flatMap(view -> view.replicas().stream())
-                .filter(replica -> replica.serving() && replica.revision() >= deployment.revision())
-                .map(Replica::node)
+                .filter(replica -> replica.serving() && replica.revision() >= revision)
+                .map(replica -> identity(deployment, replica))
                 .distinct()
                 .count();
+    }
+
+    private static String identity(Deployment deployment, Replica replica) {
+        if (deployment.replication().stateful()) {
+            return replica.name();
+        }
+        return deployment.perNode() == 1 ? replica.node() : replica.node() + "/" + ReplicaLocator.number(replica.name());
     }
 
     private int wanted(Deployment deployment) {

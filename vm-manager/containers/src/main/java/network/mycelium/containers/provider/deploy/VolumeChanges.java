@@ -20,12 +20,33 @@ record VolumeChanges(Director director, InstanceStates states) {
     /// @throws IllegalArgumentException if a volume would lose its data
     void check(Deployment wanted, Optional<Deployment> before, Directive directive) {
         for (Volume volume : wanted.volumes()) {
+            before.ifPresent(old -> checkOwner(wanted, volume, old));
             if (changesKind(wanted.instance(), volume, before) && !staysOnItsNode(directive)) {
                 throw new IllegalArgumentException(("The volume %s_%s cannot become a %s volume now, because %1$s would"
                                 + " start without its data. Change the kind while %1$s runs on a node that is not in"
                                 + " maintenance, and change nothing else. Another source starts an empty volume.")
                         .formatted(
                                 wanted.instance(), volume.source(), volume.kind() == Kind.LOCAL ? "local" : "network"));
+            }
+        }
+    }
+
+    /// A volume that gets another owner has another name. The replicas of a stateful deployment may be on any node.
+    private void checkOwner(Deployment wanted, Volume volume, Deployment before) {
+        String name = volume.owner(wanted) + "_" + volume.source();
+        for (Volume old : before.volumes()) {
+            if (!old.source().equals(volume.source()) || wanted.volumes().contains(old)) {
+                continue;
+            }
+            if (wanted.replication().stateful() && old.kind() != volume.kind()) {
+                throw new IllegalArgumentException(
+                        "The volume %s of stateful replicas cannot change its kind. Another source starts an empty volume."
+                                .formatted(volume.source()));
+            }
+            if (old.shared() != volume.shared() && states.copies().stream().noneMatch(one -> one.copy().name().equals(name))) {
+                throw new IllegalArgumentException(("%s would start without the data of %s_%s. Copy it to %s with"
+                                + " `volume export` and `volume import` first. Another source starts an empty volume.")
+                        .formatted(wanted.instance(), old.owner(before), old.source(), name));
             }
         }
     }

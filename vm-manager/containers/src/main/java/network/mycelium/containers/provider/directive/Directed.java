@@ -43,6 +43,15 @@ public final class Directed {
                 : Optional.empty();
     }
 
+    /// The document as one instance runs it: for `DEPLOYMENT.ORDINAL` of a stateful deployment, with that ordinal.
+    public static Document ofInstance(String instance, Document document) {
+        Deployment deployment = document.deployment();
+        String whole = deployment.instance() + ".";
+        return deployment.replication().stateful() && instance.startsWith(whole)
+                ? document.with(Document.ORDINAL, Integer.parseInt(instance.substring(whole.length())))
+                : document;
+    }
+
     /// What the network wants to run under that name, wherever; empty if nothing.
     public static Optional<Deployment> named(Director director, String instance) {
         return director.directives().stream()

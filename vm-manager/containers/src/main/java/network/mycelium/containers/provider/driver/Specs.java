@@ -19,6 +19,7 @@ import network.mycelium.containers.core.Sandbox;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.provider.ContainerId;
+import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Health;
@@ -42,6 +43,11 @@ public final class Specs {
             Map.of("net.ipv4.ip_unprivileged_port_start", "0", "net.ipv4.ping_group_range", "0 2147483647");
 
     private Specs() {}
+
+    /// Which replica of its deployment a container is.
+    public static int number(Container container) {
+        return Integer.parseInt(container.labels().getOrDefault(NUMBER, "1"));
+    }
 
     /// Alike for what is made of the same, so that a container is found again.
     static String id(Deployment deployment, int number) {

@@ -36,7 +36,7 @@ public final class DeployedContainer {
         if (jobs.want(instance, config.document())) {
             deployments.drop(instance);
         } else {
-            deployments.want(instance, config.document());
+            deployments.want(instance, config.document(), config.mycelium_replicas());
         }
     }
 

@@ -13,4 +13,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(description = "Whether selected nodes without a replica load the component to publish ports")
     boolean loadOnSelectedNodes() default false;
+
+    @AttributeDefinition(description = "Number of replicas on this node; set by the scheduler", min = "1")
+    int mycelium_replicas() default 1;
 }

@@ -20,7 +20,7 @@ import network.mycelium.containers.provider.driver.WaitingException;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.support.rate.Backoff;
 
-/// Reconciles one deployment on this node, on its own thread. During an update it runs two containers.
+/// Reconciles one replica on this node, on its own thread. During an update it runs two containers.
 final class DeploymentReconciler {
     private static final Logger LOG = System.getLogger(DeploymentReconciler.class.getName());
     /// Others hear within that time that a container is not to be used any more.
@@ -37,6 +37,7 @@ final class DeploymentReconciler {
     private final String instance;
     private final TaskLauncher launcher;
     private final PeerReplicas replicas;
+    private final Siblings siblings;
     private final Runnable changed;
     private final Thread thread;
     private final List<Running> running = new CopyOnWriteArrayList<>();
@@ -65,11 +66,13 @@ final class DeploymentReconciler {
             DeploymentReconciler before,
             TaskLauncher launcher,
             PeerReplicas replicas,
+            Siblings siblings,
             Runnable changed) {
         this.instance = instance;
         this.wanted = document;
         this.launcher = launcher;
         this.replicas = replicas;
+        this.siblings = siblings;
         this.changed = changed;
         this.drain = new ContainerDrain(running, changed);
         this.health = new Health(State.STARTING, "", document);
@@ -203,7 +206,7 @@ final class DeploymentReconciler {
     /// Adopts the containers that ran before this process started.
     private void adopt() throws InterruptedException {
         try {
-            during(() -> launcher.found(instance)).forEach(this::adopt);
+            siblings.adoptable(this, during(() -> launcher.found(instance))).forEach(this::adopt);
         } catch (InterruptedException e) {
             throwIfEnding(e);
         } catch (Exception e) {
@@ -304,10 +307,13 @@ final class DeploymentReconciler {
     private Running start(Deployment deployment, String document) throws Exception {
         // One that was to end in a moment has the name that the new one gets.
         drain.endWithdrawn(each -> each.deployment().container().equals(deployment.container()));
-        var context = new ReplicaContext(deployment, document, replicas.number(deployment), this);
+        var context = new ReplicaContext(deployment, document, siblings.claim(this, deployment, replicas), this);
         try {
             return new Running(launcher.start(deployment, context));
         } catch (UnfitException e) {
+            if (siblings.makeRoom(this, DRAIN)) {
+                throw new WaitingException(State.STARTING, "waits until an old container has stopped: " + e.getMessage());
+            }
             if (running.isEmpty()) {
                 throw e;
             }

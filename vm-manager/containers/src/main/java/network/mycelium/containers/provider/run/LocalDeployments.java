@@ -6,7 +6,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.state.InstanceStates;
@@ -68,7 +69,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     private final PeerReplicas replicas;
     private final InstanceStates states;
     private final AutoCloseable listening;
-    private final Map<String, DeploymentReconciler> all = new ConcurrentHashMap<>();
+    private final Map<String, ReplicaGroup> all = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     /// Guarded by this.
@@ -110,7 +111,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         synchronized (this) {
             nodeStops = true;
         }
-        List<DeploymentReconciler> saving = all.values().stream()
+        List<DeploymentReconciler> saving = reconcilers()
                 .filter(here -> here.running().stream()
                         .flatMap(each -> each.deployment().volumes().stream())
                         .anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
@@ -151,7 +152,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         if (event.kind() == Event.Kind.OUT_OF_MEMORY) {
             LOG.log(Level.WARNING, "{0} exceeded its memory limit: {1}", event.container(), event.detail());
         }
-        all.values().stream()
+        reconcilers()
                 .filter(here -> here.running().stream()
                         .anyMatch(each ->
                                 event.container().startsWith(each.container().id())))
@@ -160,7 +161,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
 
     /// Restarts the containers that an operator chose to start empty on this node.
     private void rebound() {
-        all.forEach((instance, here) -> {
+        all.forEach((instance, group) -> group.reconcilers().forEach(here -> {
             if (here.running().stream()
                             .anyMatch(one ->
                                     !one.isWithdrawn() && one.deployment().hasLocalVolume())
@@ -169,30 +170,40 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
                                     one.owner().equals(engine.node()) && one.start() == StateBinding.Start.EMPTY)) {
                 here.restart(false);
             }
-        });
+        }));
     }
 
     /// Runs it from now on, or runs it so from now on.
-    synchronized void want(String instance, String document) {
+    synchronized void want(String instance, String document, int count) {
         if (nodeStops) {
             return;
         }
         endophytes.leaving(instance, false);
-        DeploymentReconciler here = all.get(instance);
-        if (here == null || !here.want(document)) {
-            var next = new DeploymentReconciler(instance, document, here, launcher, replicas, this::changed);
+        ReplicaGroup here = all.get(instance);
+        if (here == null || !here.want(document, count)) {
+            var next = new ReplicaGroup(instance, launcher, replicas, this::changed);
+            next.want(document, count);
             all.put(instance, next);
-            next.start();
+            changed();
         }
     }
 
     /// Ends it, once others have had a moment to hear of that.
     synchronized void drop(String instance) {
-        DeploymentReconciler here = all.get(instance);
+        ReplicaGroup here = all.get(instance);
         if (here != null) {
             endophytes.leaving(instance, true);
-            here.want(null);
+            here.drop();
         }
+    }
+
+    private Stream<DeploymentReconciler> reconcilers() {
+        return all.values().stream().flatMap(group -> group.reconcilers().stream());
+    }
+
+    /// See [ReplicaGroup#select].
+    private List<DeploymentReconciler> select(String name) {
+        return new TreeMap<>(all).values().stream().flatMap(group -> group.select(name).stream()).toList();
     }
 
     private void changed() {
@@ -210,22 +221,20 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
 
     /// The containers of this node that belong to a service.
     public List<LocalReplica> replicas() {
-        return all.values().stream()
+        return reconcilers()
                 .flatMap(here -> here.running().stream())
                 .flatMap(running -> running.replica().stream())
                 .toList();
     }
 
-    /// Restarts a deployment's container on this node.
+    /// Restarts a deployment's containers on this node, or one of them.
     ///
     /// @param stopped whether it stays stopped until the next call
     /// @return false if there is none
     public boolean restart(String instance, boolean stopped) {
-        DeploymentReconciler here = all.get(instance);
-        if (here != null) {
-            here.restart(stopped);
-        }
-        return here != null;
+        List<DeploymentReconciler> selected = select(instance);
+        selected.forEach(here -> here.restart(stopped));
+        return !selected.isEmpty();
     }
 
     @Override
@@ -240,23 +249,32 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         return health;
     }
 
+    /// As [#instances], with an entry `INSTANCE/NUMBER` for each replica of an instance that has several here.
+    public Map<String, Health> healthOfEach() {
+        Map<String, Health> health = new LinkedHashMap<>();
+        instances().forEach((instance, whole) -> health.putAll(Optional.ofNullable(all.get(instance))
+                .map(ReplicaGroup::healthOfEach)
+                .filter(each -> !each.isEmpty())
+                .orElse(Map.of(instance, whole))));
+        return health;
+    }
+
     /// What the deployments wait for that have not started for a minute, by their names.
     public Map<String, String> stalled() {
         Map<String, String> reasons = new TreeMap<>();
-        all.forEach((instance, here) -> here.stalled(STALLED).ifPresent(why -> reasons.put(instance, why)));
+        all.forEach((instance, group) -> group.reconcilers().forEach(here -> here.stalled(STALLED).ifPresent(why -> reasons.put(instance, why))));
         return reasons;
     }
 
     @Override
     public Optional<Container> find(String name) {
-        Map<String, Container> found = new HashMap<>();
-        all.forEach((instance, here) -> here.running().stream()
+        List<Container> found = select(name).stream()
+                // The newest container of a replica stands for it.
+                .flatMap(here -> List.copyOf(here.running()).reversed().stream())
                 .filter(running -> !running.isWithdrawn())
-                .forEach(running -> {
-                    found.put(running.container().id(), running.container());
-                    found.put(instance, running.container());
-                }));
-        return Optional.ofNullable(found.get(name)).or(() -> jobs.find(name));
+                .map(Running::container)
+                .toList();
+        return found.stream().filter(one -> one.id().equals(name)).findFirst().or(() -> found.stream().findFirst()).or(() -> jobs.find(name));
     }
 
     @Override
@@ -266,10 +284,9 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
 
     @Override
     public boolean expects(String deployment) {
-        DeploymentReconciler here = all.get(deployment);
-        return here != null
-                && here.isThere()
-                && here.running().stream().noneMatch(each -> !each.isWithdrawn() && Verdict.isDone(each));
+        return select(deployment).stream()
+                .anyMatch(here -> here.isThere()
+                        && here.running().stream().noneMatch(each -> !each.isWithdrawn() && Verdict.isDone(each)));
     }
 
     /// Ends all at once. Programs that need long for that are killed: a node has 15 seconds to stop in. Nobody can cut
@@ -293,7 +310,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     private void end() throws InterruptedException {
         closed.countDown();
         endophytes.handOver();
-        end(List.copyOf(all.values()));
+        end(reconcilers().toList());
     }
 
     private void end(List<DeploymentReconciler> which) throws InterruptedException {

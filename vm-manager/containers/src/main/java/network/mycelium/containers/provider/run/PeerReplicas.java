@@ -1,12 +1,14 @@
 package network.mycelium.containers.provider.run;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.core.Deployment;
@@ -34,9 +36,16 @@ final class PeerReplicas {
         return directory;
     }
 
-    /// Which replica a container here is: what its place says, or the first number that nobody has. Who takes the place
-    /// of a node that died gets its number.
-    int number(Deployment deployment) {
+    /// Chooses the number of a replica on this node. It keeps its number unless another node has that, and the
+    /// replacement of a lost replica gets the lost number.
+    ///
+    /// @param had its number so far; 0 if it is new
+    /// @param local the numbers of the other replicas on this node
+    int number(Deployment deployment, int had, Set<Integer> local) {
+        if (deployment.replication().stateful()) {
+            return 1 + deployment.replication().ordinal().orElseThrow(() -> new IllegalStateException(
+                    "%s is stateful, but was not signed so. Deploy it again.".formatted(deployment.instance())));
+        }
         if (deployment.singleton()) {
             return 1;
         }
@@ -44,29 +53,52 @@ final class PeerReplicas {
         if (bound.isPresent()) {
             return bound.get();
         }
-        Set<Integer> taken = told(deployment).stream()
+        Set<Integer> taken = new HashSet<>(local);
+        told(deployment).stream()
                 .filter(other -> !other.node().equals(node))
-                .map(AnnouncedReplica::number)
-                .collect(Collectors.toSet());
-        int place = 1
-                + director.directives().stream()
-                        .filter(each -> each.key().equals("containers/" + deployment.instance()))
-                        // Who has one already comes first in it, and not all have heard the same of that.
-                        .map(each -> director.placement(each).stream().sorted().toList())
-                        .mapToInt(nodes -> nodes.indexOf(node))
-                        .findFirst()
-                        .orElse(-1);
-        return place > 0 && !taken.contains(place)
-                ? place
-                : IntStream.rangeClosed(1, taken.size() + 1)
-                        .filter(number -> !taken.contains(number))
-                        .findFirst()
-                        .orElseThrow();
+                .forEach(other -> taken.add(other.number()));
+        if (had > 0 && !taken.contains(had)) {
+            return had;
+        }
+        List<String> dealt = dealt(deployment);
+        List<Integer> free = IntStream.rangeClosed(1, dealt.size())
+                .filter(number -> !taken.contains(number))
+                .boxed()
+                .toList();
+        if (free.isEmpty()) {
+            return IntStream.iterate(1, number -> number + 1)
+                    .filter(number -> !taken.contains(number))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        return free.stream()
+                .filter(number -> dealt.get(number - 1).equals(node))
+                .findFirst()
+                .orElse(free.get(Math.max(0, dealt.indexOf(node)) % free.size()));
+    }
+
+    /// The node of each number, if they are dealt in turn by peer id. So nodes that start at once take different ones.
+    private List<String> dealt(Deployment deployment) {
+        Map<String, Integer> left = new TreeMap<>(placed(deployment).orElse(Map.of()));
+        List<String> dealt = new ArrayList<>();
+        while (!left.isEmpty()) {
+            dealt.addAll(left.keySet());
+            left.replaceAll((_, count) -> count - 1);
+            left.values().removeIf(count -> count <= 0);
+        }
+        return dealt;
+    }
+
+    private Optional<Map<String, Integer>> placed(Deployment deployment) {
+        return director.directives().stream()
+                .filter(each -> each.key().equals("containers/" + deployment.instance()))
+                .findFirst()
+                .map(director::replicas);
     }
 
     /// A replica with a local volume keeps the number of its data.
     private Optional<Integer> bound(Deployment deployment) {
-        if (!deployment.hasLocalVolume() || deployment.replicas() == Deployment.EVERYWHERE) {
+        if (!deployment.hasLocalVolume() || deployment.hasSharedVolume() || deployment.replicas() == Deployment.EVERYWHERE) {
             return Optional.empty();
         }
         return bindings.apply("containers/" + deployment.instance()).stream()
@@ -80,6 +112,7 @@ final class PeerReplicas {
     /// What runs once has nobody beside it, whatever is told still of a node that had it before.
     boolean isDoubled(Deployment deployment, int number) {
         return !deployment.singleton()
+                && !deployment.replication().stateful()
                 && bound(deployment).isEmpty()
                 && told(deployment).stream()
                         .anyMatch(other -> other.revision() == deployment.revision()
@@ -90,8 +123,9 @@ final class PeerReplicas {
     /// Whether two may run at once on a node: not what runs once, nor two who would write the same files.
     static boolean isBeside(Deployment deployment) {
         return !deployment.singleton()
+                && !deployment.replication().stateful()
                 && deployment.volumes().stream()
-                        .allMatch(volume -> volume.readOnly() || volume.kind() == Volume.Kind.MEMORY);
+                        .allMatch(volume -> volume.readOnly() || volume.kind() == Volume.Kind.MEMORY || (volume.shared() && deployment.replicas() > 1));
     }
 
     /// Whether as many replicas of this revision serve as there should be.
@@ -110,10 +144,6 @@ final class PeerReplicas {
         if (deployment.replicas() != Deployment.EVERYWHERE) {
             return deployment.replicas();
         }
-        return director.directives().stream()
-                .filter(each -> each.key().equals("containers/" + deployment.instance()))
-                .findFirst()
-                .map((Directive each) -> director.placement(each).size())
-                .orElse(1);
+        return placed(deployment).map(Map::size).orElse(1);
     }
 }

@@ -25,12 +25,12 @@ import network.mycelium.containers.Deployments;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.document.Document;
-import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.ImagePinning;
 import network.mycelium.containers.provider.deploy.MachineChanges;
 import network.mycelium.containers.provider.deploy.ReportedProblems;
+import network.mycelium.containers.provider.deploy.RolloutWait;
 import network.mycelium.containers.provider.image.ImageHolders;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.provider.volume.VolumeKeys;
@@ -201,12 +201,7 @@ public final class DeploymentService implements Deployments {
     private DeploymentStatus status(Directive directive, List<NodeReport> nodes) {
         Document document = directives.standing(directive);
         Deployment deployment = document.deployment();
-        long ready = services.of(deployment).stream()
-                .flatMap(view -> view.replicas().stream())
-                .filter(Replica::serving)
-                .map(Replica::node)
-                .distinct()
-                .count();
+        long ready = RolloutWait.ready(deployment, services.of(deployment), 0);
         return new DeploymentSnapshot(
                 deployment.instance(),
                 document.text(),

@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Ordinals;
+import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateCopy;
@@ -50,6 +53,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
     private final Volumes volumes;
     private final InstanceStates states;
     private final Director director;
+    private final Object sharing = new Object();
     /// Why deployments do not start although this node owns their data, by their names.
     private final Map<String, String> missing = new ConcurrentSkipListMap<>();
     private volatile Listing listing = new Listing(List.of(), -1, 0);
@@ -66,9 +70,24 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
     /// @param layers of its image, the lowest first
     /// @throws StateUnavailableException if this node does not have the current data
     public Held hold(Deployment deployment, List<Path> layers) throws IOException {
+        if (!deployment.hasSharedVolume()) {
+            return mount(deployment, layers);
+        }
+        // Only one container may fill a new volume from its image.
+        synchronized (sharing) {
+            return mount(deployment, layers);
+        }
+    }
+
+    private Held mount(Deployment deployment, List<Path> layers) throws IOException {
         String key = Directed.COMPONENT + "/" + deployment.instance();
         if (deployment.hasLocalVolume()) {
-            prepare(deployment, states.acquire(key).start());
+            StateBinding binding = states.acquire(key);
+            if (deployment.hasSharedVolume()) {
+                new SharedVolumes(states, binding.owner())
+                        .check(deployment, binding.start(), sharing(deployment.namespace()), volumes.store().names());
+            }
+            prepare(deployment, binding.start());
         }
         Held held = volumes.hold(deployment);
         boolean done = false;
@@ -95,7 +114,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         String instance = deployment.instance();
         List<VolumeName> own = volumes.store().names().stream()
                 .flatMap(name -> VolumeName.parse(name).stream())
-                .filter(name -> name.instance().equals(instance))
+                .filter(name -> name.instance().equals(instance)
+                        || (deployment.hasSharedVolume() && name.instance().equals(Volume.sharedOwner(deployment.namespace()))))
                 .filter(name -> name.in(deployment).isPresent()
                         || VolumeStore.original(name.source()).equals(name.source()))
                 .toList();
@@ -110,7 +130,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         }
         for (VolumeName name : own) {
             if (name.in(deployment)
-                    .filter(one -> one.kind() == Volume.Kind.LOCAL)
+                    // Other deployments may be using a shared one.
+                    .filter(one -> one.kind() == Volume.Kind.LOCAL && !one.shared())
                     .isPresent()) {
                 String aside = volumes.store().setAside(name.toString());
                 LOG.log(Level.WARNING, "{0} starts empty, as an operator chose; its old data is in {1}", name, aside);
@@ -121,14 +142,24 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
     /// The deployment of that name, also if it is scaled to 0.
     Optional<Deployment> deployed(String instance) {
         return director.directives().stream()
+                .flatMap(one -> Stream.concat(Stream.of(one), Ordinals.expand(one).stream()))
                 .filter(one -> one.instance().equals(instance))
                 .flatMap(one -> deployment(one).stream())
                 .findFirst();
     }
 
+    /// The deployments of a namespace that mount shared volumes.
+    List<Deployment> sharing(String namespace) {
+        return director.directives().stream()
+                .filter(one -> one.spread().layout() == ReplicaLayout.TOGETHER)
+                .flatMap(one -> deployment(one).stream())
+                .filter(one -> one.namespace().equals(namespace))
+                .toList();
+    }
+
     private static Optional<Deployment> deployment(Directive directive) {
         try {
-            return Directed.document(directive).map(text -> Document.parse(text).deployment());
+            return Directed.document(directive).map(text -> Directed.ofInstance(directive.instance(), Document.parse(text)).deployment());
         } catch (IllegalArgumentException e) {
             LOG.log(Level.DEBUG, "{0} cannot be read: {1}", directive.key(), e.getMessage());
             return Optional.empty();
@@ -170,13 +201,13 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         List<VolumeInfo> all = volumes.store().describe();
         Map<String, Directive> directives = new HashMap<>();
         if (!all.isEmpty()) {
-            director.directives().forEach(one -> directives.put(one.key(), one));
+            director.directives().stream().flatMap(one -> Ordinals.expand(one).stream()).forEach(one -> directives.put(one.key(), one));
         }
         List<StateCopy> copies = new ArrayList<>();
         for (VolumeInfo info : all) {
             VolumeName.parse(info.name())
                     .ifPresent(name -> copies.add(new StateCopy(
-                            name.key(),
+                            key(name),
                             KIND,
                             info.name(),
                             info.bytes(),
@@ -185,6 +216,15 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                             use(name, info, Optional.ofNullable(directives.get(name.key()))))));
         }
         return List.copyOf(copies);
+    }
+
+    /// A shared volume is listed under one of its namespace's users, whose binding says whether it is current.
+    private String key(VolumeName name) {
+        return name.sharedIn().stream()
+                .flatMap(namespace -> sharing(namespace).stream())
+                .map(user -> Directed.COMPONENT + "/" + user.instance())
+                .findFirst()
+                .orElse(name.key());
     }
 
     private static Use use(VolumeName name, VolumeInfo info, Optional<Directive> directive) {

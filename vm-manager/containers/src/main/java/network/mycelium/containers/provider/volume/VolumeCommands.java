@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.component.Director;
@@ -21,7 +22,6 @@ import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.component.state.InstanceStates.Role;
-import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
@@ -99,13 +99,13 @@ public final class VolumeCommands implements CommandGroup {
                                 .argument("NODE", "The node to run the replica on")
                                 .option(
                                         "--replica N",
-                                        integer(1).orElse(1),
-                                        "The replica's number; required if there are several")
+                                        integer(0).orElse(1),
+                                        "The number in the replica's name; required if there are several")
                                 .option("--empty", "Start with empty volumes; existing data is retained")
                                 .option(YES, YES_HELP)
                                 .usesKey()
                                 .example("db birch --yes")
-                                .runs(this::choose),
+                                .runs(new VolumeChoice(pinned, states, director, statements)::choose),
                         Command.named("grow", "Enlarge a volume of this node")
                                 .alias("expand")
                                 .argument("VOLUME", VOLUME_HELP)
@@ -151,7 +151,8 @@ public final class VolumeCommands implements CommandGroup {
 
     private Table list(String instance) {
         Table table = Table.of("name", "node", "copy", "used", "size", "written", "reachable");
-        copies().filter(one -> instance.isEmpty() || one.copy().key().equals(key(instance)))
+        Optional<Deployment> deployment = pinned.deployed(instance);
+        copies().filter(one -> instance.isEmpty() || belongs(name(one.copy().name()), instance, deployment))
                 .forEach(one -> table.row(
                         one.copy().name(),
                         one.node(),
@@ -163,71 +164,14 @@ public final class VolumeCommands implements CommandGroup {
         return table;
     }
 
+    /// Also the volumes of its stateful replicas, and the shared ones that it mounts.
+    private static boolean belongs(VolumeName name, String instance, Optional<Deployment> deployment) {
+        return name.instance().matches(Pattern.quote(instance) + "(\\.\\d+)?")
+                || deployment.flatMap(name::in).isPresent();
+    }
+
     private static Shown size(long bytes) {
         return new Shown(Sizes.text(bytes), bytes);
-    }
-
-    private String choose(Arguments a) throws Exception {
-        String instance = a.text("DEPLOYMENT");
-        String target = a.text("NODE");
-        Deployment deployment = pinned.deployed(instance)
-                .filter(Deployment::hasLocalVolume)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no deployment %s with a local volume. See `volume list`.".formatted(instance)));
-        NodeReport node = director.nodes().stream()
-                .filter(one -> one.name().equals(target) || one.peer().equals(target))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("There is no node %s. See `network nodes`.".formatted(target)));
-        if (deployment.replicas() > 1 && !a.has("--replica")) {
-            throw new UsageException("%s has several replicas: name one with --replica N.".formatted(instance));
-        }
-        int replica = a.number("--replica") - 1;
-        boolean empty = a.has("--empty");
-        List<Located> usable = copies().filter(one -> one.copy().key().equals(key(instance)))
-                .filter(one -> one.copy().use() == StateCopy.Use.PRIMARY)
-                .toList();
-        List<Located> chosen =
-                usable.stream().filter(one -> one.peer().equals(node.peer())).toList();
-        if (!empty && chosen.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s has no volume of %s. Import one there, or add --empty.".formatted(node.name(), instance));
-        }
-        List<String> owners = states.bindings(key(instance)).stream()
-                .filter(one -> one.replica() == replica)
-                .map(StateBinding::owner)
-                .toList();
-        String left = described(usable.stream()
-                .filter(one -> one.peer().equals(node.peer()) ? empty : owners.contains(one.peer()))
-                .toList());
-        String plan = (empty ? "start empty on " + node.name() : "run from " + described(chosen))
-                + (left.isEmpty() ? "." : ", without what was written to %s. That copy is kept.".formatted(left));
-        plan += empty ? "" : lacking(deployment, chosen);
-        Confirmation.requireYes(a.has(YES), "%s would %s".formatted(instance, plan));
-        states.choose(key(instance), replica, node.peer(), empty);
-        return statements.waits("directive", key(instance))
-                ? statements.told("directive", key(instance))
-                : "%s will %s".formatted(instance, plan);
-    }
-
-    private static String lacking(Deployment deployment, List<Located> chosen) {
-        return deployment.volumes().stream()
-                .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
-                .map(volume -> new VolumeName(deployment.instance(), volume.source()).toString())
-                .filter(name ->
-                        chosen.stream().noneMatch(one -> one.copy().name().equals(name)))
-                .map(" %s is not on that node, and starts empty."::formatted)
-                .collect(Collectors.joining());
-    }
-
-    private static String described(List<Located> copies) {
-        return copies.stream()
-                .map(one -> "%s on %s (%s)"
-                        .formatted(
-                                one.copy().name(),
-                                one.node(),
-                                Sizes.text(one.copy().bytes())))
-                .collect(Collectors.joining(", "));
     }
 
     private static VolumeName name(String text) {
@@ -248,7 +192,7 @@ public final class VolumeCommands implements CommandGroup {
                     elsewhere.isEmpty()
                             ? "There is no volume %s. See `volume list`.".formatted(name)
                             : "This node has no volume %s. Run the command on the node that has it: %s."
-                                    .formatted(name, described(elsewhere)));
+                                    .formatted(name, VolumeChoice.described(elsewhere)));
         });
     }
 
@@ -316,21 +260,33 @@ public final class VolumeCommands implements CommandGroup {
                 a.has(YES),
                 "This would delete %s (%s) from this node. %s".formatted(name, Sizes.text(volume.bytes()), what));
         store.remove(name);
-        Optional<String> key = VolumeName.parse(name).map(VolumeName::key);
-        boolean wasLast = key.isPresent()
-                && pinned.copies().stream()
-                        .noneMatch(one -> one.key().equals(key.get()) && one.use() == StateCopy.Use.PRIMARY)
-                && states.copies().stream()
-                        .noneMatch(one -> one.peer().equals(self)
-                                && one.copy().key().equals(key.get())
-                                && !one.copy().kind().equals(PinnedVolumes.KIND));
-        if (wasLast
-                && states.bindings(key.get()).stream()
-                        .anyMatch(one -> one.owner().equals(self))) {
-            states.discard(key.get());
+        for (String key : VolumeName.parse(name).map(this::users).orElse(List.of())) {
+            discardIfEmpty(key, name(name));
         }
         awaitListed();
         return "Deleted volume %s.".formatted(name);
+    }
+
+    /// The keys of the instances that may start from a volume.
+    private List<String> users(VolumeName name) {
+        return name.sharedIn()
+                .map(namespace -> pinned.sharing(namespace).stream().map(user -> key(user.instance())).toList())
+                .orElse(List.of(name.key()));
+    }
+
+    /// Lets an instance create its data again once its last volume on this node is removed.
+    private void discardIfEmpty(String key, VolumeName removed) throws IOException {
+        boolean wasLast = pinned.copies().stream()
+                        .filter(one -> one.use() == StateCopy.Use.PRIMARY)
+                        .map(one -> name(one.name()).key())
+                        .noneMatch(owner -> owner.equals(key) || owner.equals(removed.key()))
+                && states.copies().stream()
+                        .noneMatch(one -> one.peer().equals(self)
+                                && one.copy().key().equals(key)
+                                && !one.copy().kind().equals(PinnedVolumes.KIND));
+        if (wasLast && states.bindings(key).stream().anyMatch(one -> one.owner().equals(self))) {
+            states.discard(key);
+        }
     }
 
     /// So that the next `volume list` shows the change. It is done either way.

@@ -26,7 +26,7 @@ public final class VolumeKeys {
     private VolumeKeys() {}
 
     static String name(Deployment deployment) {
-        return PREFIX + deployment.instance();
+        return PREFIX + Deployment.instance(deployment.name(), deployment.namespace());
     }
 
     /// Makes the secret if the deployment needs one and there is none, and lets the nodes read it that may run the
@@ -40,15 +40,17 @@ public final class VolumeKeys {
                 Access.STANDARD,
                 deployment.placement().roles(),
                 deployment.placement().labels());
-        boolean isThere = sealed.of(SealedStatements.SECRET).stream()
-                .anyMatch(statement -> statement.key().equals(name));
-        if (!isThere) {
+        if (!exists(name, sealed)) {
             byte[] secret = new byte[BYTES];
             new SecureRandom().nextBytes(secret);
             sealed.publish(SealedStatements.SECRET, name, secret, readers);
         } else if (!sealed.readers(SealedStatements.SECRET, name).equals(readers)) {
             sealed.publish(SealedStatements.SECRET, name, sealed.read(SealedStatements.SECRET, name), readers);
         }
+    }
+
+    private static boolean exists(String name, SealedStatements sealed) {
+        return sealed.of(SealedStatements.SECRET).stream().anyMatch(statement -> statement.key().equals(name));
     }
 
     /// @return the volume's key; empty if it is not encrypted
@@ -62,7 +64,10 @@ public final class VolumeKeys {
     /// The key of an encrypted volume, which outlives its deployment.
     static byte[] key(String instance, String source, SealedStatements sealed) throws IOException {
         try {
-            byte[] secret = sealed.read(SealedStatements.SECRET, PREFIX + instance);
+            // The replicas of a stateful deployment use its secret.
+            String whole = instance.replaceFirst("\\.\\d+$", "");
+            String name = whole.equals(instance) || exists(PREFIX + instance, sealed) ? instance : whole;
+            byte[] secret = sealed.read(SealedStatements.SECRET, PREFIX + name);
             var mac = Mac.getInstance("HmacSHA512");
             mac.init(new SecretKeySpec(secret, "HmacSHA512"));
             return mac.doFinal(source.getBytes(StandardCharsets.UTF_8));

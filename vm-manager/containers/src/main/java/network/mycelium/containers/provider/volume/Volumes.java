@@ -163,7 +163,7 @@ public final class Volumes {
                 yield new Mount(source, volume.target(), volume.readOnly(), false);
             }
             case LOCAL -> {
-                String name = deployment.instance() + "_" + volume.source();
+                String name = VolumeName.of(deployment, volume).toString();
                 Path folder = open(name, VolumeKeys.key(deployment, volume, sealed));
                 held.ends.add(() -> store.close(name));
                 store.markCache(name, false);

@@ -77,6 +77,15 @@ class ReplicaLocatorTest {
     }
 
     @Test
+    void replicas_on_one_node_are_told_apart_by_their_numbers() {
+        replicas.add(Replica.elsewhere("web-12", "B", 1));
+
+        assertThat(places.of("web/2")).containsExactly(new Place("web-2", "B", "web/2"));
+        assertThat(places.of("web/elm")).extracting(Place::container).containsExactly("web/2", "web/12");
+        assertThat(places.of("web/1")).containsExactly(new Place("web-1", "A", "web"));
+    }
+
+    @Test
     void what_is_not_there_is_said_with_what_is() {
         assertThatThrownBy(() -> places.of("web/7")).hasMessageContaining("there are: web-2, web-1, web@ash");
         assertThatThrownBy(() -> places.of("shop")).hasMessageContaining("There is no deployment shop");

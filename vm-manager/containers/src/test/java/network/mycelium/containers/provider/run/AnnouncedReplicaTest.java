@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
@@ -105,7 +106,7 @@ class AnnouncedReplicaTest {
         Running old = runs(0, before, 1);
         assertThat(replicas(1).allServe(before)).isTrue();
         assertThat(replicas(1).allServe(now)).isFalse();
-        assertThat(replicas(1).number(now)).as("nobody has the first number").isEqualTo(1);
+        assertThat(replicas(1).number(now, 0, Set.of())).as("nobody has the first number").isEqualTo(1);
         old.withdraw(0);
         runs(1, now, 1);
         assertThat(replicas(0).allServe(now)).isTrue();

@@ -108,7 +108,7 @@ class DeploymentReconcilerTest {
     private void begin(String document) {
         var directory = answering(Directory.class, given -> new Told((Service) given[0]));
         var replicas = new PeerReplicas(directory, answering(Director.class, given -> null), key -> List.of(), "this");
-        web = new DeploymentReconciler("web", document, null, launcher, replicas, () -> {});
+        web = new DeploymentReconciler("web", document, null, launcher, replicas, new Siblings(), () -> {});
         web.start();
     }
 

@@ -72,7 +72,7 @@ class ExternalDriverTest {
     private Running start(String restart) throws Exception {
         String document = DOCUMENT.formatted(restart);
         Deployment deployment = Document.parse(document).deployment();
-        var idle = new DeploymentReconciler("sum", document, null, null, null, () -> {});
+        var idle = new DeploymentReconciler("sum", document, null, null, null, null, () -> {});
         return new Running(drivers.start(deployment, new ReplicaContext(deployment, document, 2, idle)));
     }
 

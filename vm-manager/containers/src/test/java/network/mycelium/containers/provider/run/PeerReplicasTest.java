@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Selector;
@@ -50,7 +52,7 @@ class PeerReplicasTest {
                 .of("web", Needs.NONE, Spread.NODES, List.of());
         return new PeerReplicas(
                 answering(Directory.class, Map.of("find", told)),
-                answering(Director.class, Map.of("directives", List.of(directive), "placement", placed)),
+                answering(Director.class, Map.of("directives", List.of(directive), "replicas", placed.stream().collect(Collectors.toMap(peer -> peer, _ -> 1)))),
                 key -> List.of(),
                 node);
     }
@@ -67,8 +69,16 @@ class PeerReplicasTest {
     @Test
     void two_that_begin_at_once_take_different_numbers_whoever_each_heard_of_first() {
         Deployment web = deployment(WEB);
-        assertThat(on(FIRST, List.of(FIRST, SECOND), List.of()).number(web)).isEqualTo(1);
-        assertThat(on(SECOND, List.of(SECOND, FIRST), List.of()).number(web)).isEqualTo(2);
+        assertThat(on(FIRST, List.of(FIRST, SECOND), List.of()).number(web, 0, Set.of())).isEqualTo(1);
+        assertThat(on(SECOND, List.of(SECOND, FIRST), List.of()).number(web, 0, Set.of())).isEqualTo(2);
+    }
+
+    @Test
+    void a_replica_keeps_its_number_and_takes_none_of_its_own_node() {
+        PeerReplicas here = on(SECOND, List.of(FIRST, SECOND), List.of(replica(FIRST, 1)));
+
+        assertThat(here.number(deployment(WEB), 7, Set.of(2))).isEqualTo(7);
+        assertThat(here.number(deployment(WEB), 1, Set.of(2))).isEqualTo(3);
     }
 
     @Test
@@ -83,7 +93,7 @@ class PeerReplicasTest {
     @Test
     void what_runs_once_goes_on_though_a_node_is_heard_again_that_had_it_before() {
         PeerReplicas here = on(SECOND, List.of(SECOND), List.of(replica(FIRST, 1)));
-        assertThat(here.number(deployment(ONCE))).isEqualTo(1);
+        assertThat(here.number(deployment(ONCE), 0, Set.of())).isEqualTo(1);
         assertThat(here.isDoubled(deployment(ONCE), 1)).isFalse();
     }
 }

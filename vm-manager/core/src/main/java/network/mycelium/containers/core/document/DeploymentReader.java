@@ -22,6 +22,7 @@ import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.core.Placement.Preference;
 import network.mycelium.containers.core.Pod;
 import network.mycelium.containers.core.Port;
+import network.mycelium.containers.core.Replication;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;
@@ -72,13 +73,18 @@ final class DeploymentReader {
         boolean writes =
                 volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
         Optional<Machine> machine = MachineReader.read(fields);
-        boolean singleton = fields.truth("singleton", false) || writes || machine.isPresent();
+        Fields placement = fields.object("placement");
+        Replication replication = ReplicationReader.read(fields, placement);
+        // A stateful replica that no local volume pins to a node needs a fence, so that it runs only once.
+        boolean singleton = replication.stateful()
+                ? writes || volumes.stream().noneMatch(volume -> volume.kind() == Volume.Kind.LOCAL)
+                : fields.truth("singleton", false) || writes || machine.isPresent();
         Optional<Job> job = JobReader.job(fields);
         if (job.isPresent() && machine.isPresent()) {
             throw fields.fault("job", "a VM cannot be a job");
         }
         int replicas = replicas(fields) * job.map(Job::width).orElse(1);
-        if (singleton && replicas != 1 && replicas != 0) {
+        if (singleton && !replication.stateful() && replicas != 1 && replicas != 0) {
             throw fields.fault(
                     "replicas",
                     "%s, so replicas must be 0 or 1"
@@ -100,6 +106,7 @@ final class DeploymentReader {
                 ports,
                 replicas,
                 singleton,
+                replication,
                 fields.choice("class", ServiceClass.USER_APPLICATION),
                 ResourcesReader.read(fields.object("resources"), machine.isPresent()),
                 volumes,
@@ -109,7 +116,7 @@ final class DeploymentReader {
                 fields.choice("restart", job.isPresent() ? Restart.NEVER : Restart.ALWAYS),
                 job,
                 JobReader.dependencies(fields, name, namespace),
-                placement(fields.object("placement")),
+                placement(placement),
                 update(fields.object("update")),
                 endpoint(fields.object("endpoint"), ports),
                 DiscoveryReader.read(fields, ports),
@@ -119,6 +126,7 @@ final class DeploymentReader {
                 machine,
                 driver,
                 fields.pairs("labels", MOST_ITEMS));
+        ReplicationReader.check(fields, deployment);
         fields.done();
         FileReader.checkTargets(fields, deployment);
         return deployment;

@@ -28,6 +28,9 @@ public final class Document {
     /// prefix lets earlier versions, which refuse unknown fields, still change the deployment.
     public static final String IMAGE_PORTS = "x-image-ports";
 
+    /// The field that a node adds to the document of one stateful replica. It is never signed.
+    public static final String ORDINAL = "ordinal";
+
     private final Map<String, Object> fields;
     private final Deployment deployment;
     private final List<String> unknown;

@@ -76,12 +76,17 @@ final class FileReader {
         if (source.isEmpty() && kind != Kind.MEMORY) {
             throw fields.fault("source", "every volume but a memory volume requires one");
         }
+        boolean shared = fields.truth("shared", false);
+        if (shared && (kind != Kind.LOCAL || fields.truth("encrypted", false))) {
+            throw fields.fault("shared", "only a local volume without encryption can be shared");
+        }
         return new Volume(
                 kind,
                 source,
                 target(fields, "target", ""),
                 fields.truth("readOnly", false),
-                fields.truth("encrypted", false));
+                fields.truth("encrypted", false),
+                shared);
     }
 
     /// @param folder the default directory of the files

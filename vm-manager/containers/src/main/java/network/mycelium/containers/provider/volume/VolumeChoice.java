@@ -1,0 +1,133 @@
+package network.mycelium.containers.provider.volume;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.Director.RefusedException;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.InstanceStates.Located;
+import network.mycelium.component.state.StateBinding;
+import network.mycelium.component.state.StateCopy;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.identity.Statements;
+import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.CommandException;
+import network.mycelium.node.command.Confirmation;
+import network.mycelium.node.command.Sizes;
+import network.mycelium.node.command.UsageException;
+
+/// `volume choose`: an operator decides from which node's copy a replica runs.
+record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director director, Statements statements) {
+    String choose(Arguments a) throws RefusedException, CommandException {
+        String instance = a.text("DEPLOYMENT");
+        Deployment whole = pinned.deployed(instance)
+                .filter(one -> one.hasLocalVolume() && one.replication().ordinal().isEmpty())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "There is no deployment %s with a local volume. See `volume list`.".formatted(instance)));
+        NodeReport node = node(a.text("NODE"));
+        int replica = replica(a, whole);
+        boolean isStateful = whole.replication().stateful();
+        Deployment deployment = !isStateful ? whole : pinned.deployed(instance + "." + replica)
+                .orElseThrow(() -> new IllegalArgumentException("%s has no replica %d.".formatted(instance, replica)));
+        boolean empty = a.has("--empty");
+        List<Deployment> followers = !deployment.hasSharedVolume() ? List.of() : pinned.sharing(deployment.namespace()).stream()
+                .filter(one -> !one.instance().equals(instance) && !owners(one, 0).contains(node.peer()))
+                .toList();
+        StringBuilder plan = new StringBuilder(plan(deployment, isStateful ? 0 : replica, node, empty));
+        for (Deployment follower : followers) {
+            plan.append(" %s shares its volumes, and follows to %s".formatted(follower.instance(), plan(follower, 0, node, lacksData(follower, node))));
+        }
+        Confirmation.requireYes(a.has("--yes"), "%s would %s".formatted(deployment.instance(), plan));
+        for (Deployment follower : followers) {
+            states.choose(key(follower.instance()), 0, node.peer(), lacksData(follower, node));
+        }
+        states.choose(key(instance), replica, node.peer(), empty);
+        return statements.waits("directive", key(instance))
+                ? statements.told("directive", key(instance))
+                : "%s will %s".formatted(deployment.instance(), plan);
+    }
+
+    private NodeReport node(String name) {
+        return director.nodes().stream()
+                .filter(one -> one.name().equals(name) || one.peer().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("There is no node %s. See `network nodes`.".formatted(name)));
+    }
+
+    /// From 0. The replicas of a deployment with a shared volume have one set of data.
+    private static int replica(Arguments a, Deployment deployment) {
+        if (!a.has("--replica") && deployment.replicas() > 1 && !deployment.hasSharedVolume()) {
+            throw new UsageException(
+                    "%s has several replicas: name one with --replica N.".formatted(deployment.instance()));
+        }
+        if (!a.has("--replica") || deployment.hasSharedVolume()) {
+            return 0;
+        }
+        return a.number("--replica") - (deployment.replication().stateful() ? 0 : 1);
+    }
+
+    private static String key(String instance) {
+        return Directed.COMPONENT + "/" + instance;
+    }
+
+    private List<String> owners(Deployment deployment, int replica) {
+        return states.bindings(key(deployment.instance())).stream()
+                .filter(one -> one.replica() == replica)
+                .map(StateBinding::owner)
+                .toList();
+    }
+
+    /// The copies on all nodes that the deployment could run from.
+    private List<Located> usable(Deployment deployment) {
+        return states.copies().stream()
+                .filter(one -> one.copy().kind().equals(PinnedVolumes.KIND) && one.copy().use() == StateCopy.Use.PRIMARY)
+                .filter(one -> VolumeName.parse(one.copy().name()).flatMap(name -> name.in(deployment)).isPresent())
+                .toList();
+    }
+
+    private boolean lacksData(Deployment deployment, NodeReport node) {
+        return usable(deployment).stream().noneMatch(one -> one.peer().equals(node.peer()));
+    }
+
+    private String plan(Deployment deployment, int replica, NodeReport node, boolean empty) {
+        List<Located> usable = usable(deployment);
+        List<Located> chosen = usable.stream().filter(one -> one.peer().equals(node.peer())).toList();
+        if (!empty && chosen.isEmpty()) {
+            throw new IllegalArgumentException("%s has no volume of %s. Import one there, or add --empty."
+                    .formatted(node.name(), deployment.instance()));
+        }
+        List<Located> shared = chosen.stream()
+                .filter(one -> VolumeName.parse(one.copy().name()).flatMap(VolumeName::sharedIn).isPresent())
+                .toList();
+        if (empty && !shared.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--empty does not replace a shared volume. Remove %s first, or omit --empty.".formatted(described(shared)));
+        }
+        List<String> owners = owners(deployment, replica);
+        String left = described(usable.stream()
+                .filter(one -> one.peer().equals(node.peer()) ? empty : owners.contains(one.peer()))
+                .toList());
+        return (empty ? "start empty on " + node.name() : "run from " + described(chosen))
+                + (left.isEmpty() ? "." : ", without what was written to %s. That copy is kept.".formatted(left))
+                + (empty ? "" : lacking(deployment, chosen));
+    }
+
+    private static String lacking(Deployment deployment, List<Located> chosen) {
+        return deployment.volumes().stream()
+                .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
+                .map(volume -> VolumeName.of(deployment, volume).toString())
+                .filter(name -> chosen.stream().noneMatch(one -> one.copy().name().equals(name)))
+                .map(" %s is not on that node, and starts empty."::formatted)
+                .collect(Collectors.joining());
+    }
+
+    static String described(List<Located> copies) {
+        return copies.stream()
+                .map(one -> "%s on %s (%s)".formatted(one.copy().name(), one.node(), Sizes.text(one.copy().bytes())))
+                .collect(Collectors.joining(", "));
+    }
+}
