@@ -8,6 +8,7 @@
   <artifactId>containers</artifactId>
   <name>Mycelium :: containers :: provider</name>
   <description>Standard containers on nodes that the network chooses, each service at one address. A component, loaded when wanted.</description>
+  <properties><incremental.inputs>../../docs/compose.md</incremental.inputs></properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
@@ -42,4 +43,13 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>peers</id>
+      <build><plugins><plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><systemPropertyVariables><peers>true</peers></systemPropertyVariables></configuration>
+      </plugin></plugins></build>
+    </profile>
+  </profiles>
 </project>

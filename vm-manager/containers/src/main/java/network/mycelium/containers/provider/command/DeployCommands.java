@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.command;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.PATH;
 import static network.mycelium.node.command.ValueType.duration;
 
 import java.io.PrintStream;
@@ -9,8 +10,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.document.DocumentReader;
+import network.mycelium.component.document.SourceReader;
 import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.DeploymentChange;
 import network.mycelium.containers.DeploymentRequest;
@@ -19,9 +23,12 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.compose.InlineValues;
+import network.mycelium.containers.provider.compose.translate.VariableSealing;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.SealedStatements;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -30,6 +37,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
+import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -44,6 +52,11 @@ public final class DeployCommands implements CommandGroup {
     private final DocumentReader reader;
     private final DeploymentDirectives directing;
     private final ServiceTables tables;
+    private final SourceReader sources;
+    private final Supplier<InlineValues> stores;
+    private final ProjectCommands projects;
+    private final Command deploy = declareDeploy();
+    private final Command undeploy = declareUndeploy();
 
     @Activate
     public DeployCommands(
@@ -51,6 +64,8 @@ public final class DeployCommands implements CommandGroup {
             @Reference Deployments deployments,
             @Reference ContainerImages images,
             @Reference DocumentReader reader,
+            @Reference SourceReader sources,
+            @Reference SealedStatements sealed,
             @Reference Director director,
             @Reference Services services,
             @Reference NetworkIdentity identity) {
@@ -60,34 +75,52 @@ public final class DeployCommands implements CommandGroup {
         this.reader = reader;
         this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.tables = new ServiceTables(director, directing, services, identity);
+        this.sources = sources;
+        this.stores = () -> new InlineValues(sealed, director, deployments);
+        this.projects = new ProjectCommands(engine, director, directing, sources, stores, this::reached);
+    }
+
+    private Command declareDeploy() {
+        return DeploymentWords.declare(
+                        Command.named("deploy", "Create or update containers, a Compose project or a VM"))
+                .details("""
+                        The network spreads the replicas over the nodes, behind one service address.
+                        An update changes the options that you give and keeps all others.
+                        Variables that look secret are stored as secrets.""")
+                .option(
+                        "--dry-run",
+                        "Show which nodes would be chosen, or a Compose file's translation, and change nothing")
+                .option(
+                        "--wait|--timeout DURATION",
+                        duration(SECONDS).or("-1").orElse("5m"),
+                        "How long to wait until all replicas are ready; 0 does not wait")
+                .option("--force", "Deploy even if no node can run it now")
+                .usesKey()
+                .example("web --image nginx:1.27 --replicas 3 --port 80 --memory 512M --cpus 0.5")
+                .example("db --vm alpine-vm --disk 20G --ssh-key id_ed25519.pub")
+                .example("--file compose.yaml")
+                .runs(this::deploy);
+    }
+
+    private Command declareUndeploy() {
+        return Command.named("undeploy", "Remove a deployment or a Compose project from all nodes")
+                .details("Its volumes and disks are retained.")
+                .argument("[DEPLOYMENT]", "The deployment to remove")
+                .option("--file|-f FILE...", PATH, "Remove what `deploy` created from this file")
+                .option("--namespace|--project-name NAMESPACE", "Name of the Compose project")
+                .option("--env-file FILE...", PATH, "File of variables, in place of .env")
+                .option("--remove-orphans", "Also remove the services that the Compose files no longer have")
+                .usesKey()
+                .example("web")
+                .runs(this::undeploy);
     }
 
     @Override
     public CommandList commands() {
         return CommandList.of(
                         "container",
-                        DeploymentWords.declare(
-                                        Command.named("deploy", "Create or update a deployment of containers or a VM"))
-                                .details("""
-                        The network schedules the replicas, at most one on each node, behind one service address.
-                        An update changes the options that you give and keeps all others.""")
-                                .option("--dry-run", "Show which nodes would be chosen and why, and change nothing")
-                                .option(
-                                        "--wait|--timeout DURATION",
-                                        duration(SECONDS).or("-1").orElse("5m"),
-                                        "How long to wait until all replicas are ready; 0 does not wait")
-                                .option("--force", "Deploy even if no node can run it now")
-                                .usesKey()
-                                .example("web --image nginx:1.27 --replicas 3 --port 80 --memory 512M --cpus 0.5")
-                                .example("db --vm alpine-vm --disk 20G --ssh-key id_ed25519.pub")
-                                .example("--file app.yaml")
-                                .runs(this::deploy),
-                        Command.named("undeploy", "Remove a deployment from all nodes")
-                                .details("Its volumes and disks are retained.")
-                                .argument("DEPLOYMENT", "The deployment to remove")
-                                .usesKey()
-                                .example("web")
-                                .runs(a -> undeploy(a.text("DEPLOYMENT"))),
+                        deploy,
+                        undeploy,
                         Command.named("scale", "Set the number of replicas of a deployment")
                                 .argument("DEPLOYMENT", "The deployment to scale")
                                 .argument(
@@ -117,10 +150,21 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Object deploy(Arguments a, PrintStream out) throws Exception {
-        String fields = Json.write(VmOptions.withImportedDisk(a, DeploymentWords.fields(a, reader), engine, images));
         int seconds = a.is("--wait", "-1")
                 ? 0
                 : Math.clamp(Math.ceilDiv(a.duration("--wait").toMillis(), 1000), 0, Integer.MAX_VALUE);
+        InlineValues values = stores.get();
+        String fields;
+        if (a.has("--file")) {
+            var files = new DeployFiles(a, deploy, sources);
+            if (files.isCompose()) {
+                return projects.deploy(a, files, seconds, out);
+            }
+            fields = Json.write(VariableSealing.sealed(files.document(reader), values));
+        } else {
+            fields = Json.write(
+                    sealedPatch(VmOptions.withImportedDisk(a, DeploymentWords.fields(a), engine, images), values));
+        }
         var warnings = new DeployWarnings(a, out);
         DeploymentRequest request = (a.has("--file") ? DeploymentRequest.of(fields) : DeploymentRequest.patch(fields))
                 .withForce(a.has("--force"))
@@ -133,7 +177,7 @@ public final class DeployCommands implements CommandGroup {
                     .forEach(each -> table.row(each.name(), each.chosen() ? "yes" : "no", each.why()));
             return table;
         }
-        DeploymentChange change = deployments.apply(request);
+        DeploymentChange change = values.apply(request);
         if (change.pending().isPresent()) {
             return change.pending().get();
         }
@@ -145,6 +189,15 @@ public final class DeployCommands implements CommandGroup {
         }
         warnings.awaitCopy(change, seconds);
         return warnings.addTo(reached(Document.parse(change.document()).deployment()));
+    }
+
+    private Map<String, Object> sealedPatch(Map<String, Object> patch, InlineValues values) {
+        Directive current = directing.all().get(DeploymentDirectives.instance(patch));
+        return VariableSealing.sealedPatch(
+                patch,
+                current == null ? Map.of() : directing.standing(current).fields(),
+                InlineValues::isInline,
+                values);
     }
 
     /// Prints the progress of a rollout, unless the output is JSON.
@@ -181,10 +234,23 @@ public final class DeployCommands implements CommandGroup {
                         places));
     }
 
-    private Object undeploy(String instance) throws Exception {
+    private Object undeploy(Arguments a, PrintStream out) throws Exception {
+        if (a.has("--file")) {
+            var files = new DeployFiles(a, undeploy, sources);
+            return files.isCompose()
+                    ? projects.undeploy(a, files, out)
+                    : remove(DeploymentDirectives.instance(files.document(reader)));
+        }
+        if (a.has("--namespace") || a.has("--env-file") || a.has("--remove-orphans")) {
+            throw new UsageException("These options require --file. Name one deployment as NAME.NAMESPACE.");
+        }
+        return remove(a.text("DEPLOYMENT"));
+    }
+
+    private Object remove(String instance) throws Exception {
         Deployment deployment =
                 DeploymentDirectives.document(directing.named(instance)).deployment();
-        return deployments
+        return stores.get()
                 .delete(instance)
                 .orElse("Removing %s from all nodes.%s".formatted(instance, kept(deployment)));
     }

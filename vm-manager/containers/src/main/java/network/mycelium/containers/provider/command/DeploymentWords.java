@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.command;
 
-import static network.mycelium.node.command.ValueType.KEY_VALUE;
 import static network.mycelium.node.command.ValueType.KEY_VALUES;
 import static network.mycelium.node.command.ValueType.PATH;
 import static network.mycelium.node.command.ValueType.SIZE_GIB;
@@ -11,12 +10,10 @@ import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.keyword;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mycelium.component.document.DocumentReader;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
@@ -39,24 +36,28 @@ final class DeploymentWords {
                 .option("--image IMAGE", "Container image to run, such as nginx:1.27")
                 .option("--vm IMAGE", "Image, or qcow2 or raw file, to boot as a VM")
                 .option(
-                        "--file FILE",
+                        "--file|-f FILE...",
                         PATH,
-                        "YAML or JSON file with the whole deployment, in place of NAME and its options")
+                        "Compose file or its directory, or a deployment in YAML or JSON, in place of NAME")
+                .option("--profile PROFILE...", "Also deploy the services of this Compose profile")
+                .option("--remove-orphans", "Undeploy the services that the Compose files no longer have")
                 .option(
-                        "--namespace NAMESPACE",
+                        "--namespace|--project-name NAMESPACE",
                         TEXT.orElse(Deployment.DEFAULT_NAMESPACE),
-                        "Namespace of the deployment")
+                        "Namespace of the deployment, or name of the Compose project")
                 .option("--replicas N", REPLICAS.orElse(1), "Number of replicas, or all for one on each eligible node")
                 .option("--singleton|--once", "Run at most one replica at any time; requires spores or validators")
                 .option("--port PORT[:TARGET][/udp]...", "Service port and container port. Default: the image's ports")
-                .option("--env|--set VARIABLE=VALUE...", KEY_VALUE, "Environment variable of the container")
                 .option("--command ARG...", "Command to run in place of the image's, one argument per use")
                 .option(
-                        "--volume SOURCE:TARGET[:ro]...",
+                        "--volume|-v SOURCE:TARGET[:ro]...",
                         "Mount a named volume, or an absolute path of the node's host")
                 .option("--config NAME...", "Mount a value of `container config` as /run/config/NAME")
                 .option("--secret NAME...", "Mount a value of `container secret` as /run/secrets/NAME")
-                .option("--memory SIZE", SIZE_MIB, "Memory limit of a replica. Default: 256M, or 512M for a VM")
+                .option(
+                        "--memory|-m SIZE",
+                        SIZE_MIB.or("unlimited"),
+                        "Memory limit of a replica, or unlimited. Default: 256M, or 512M for a VM")
                 .option(
                         "--cpus|--processors N",
                         decimal(0, 4096),
@@ -77,16 +78,15 @@ final class DeploymentWords {
                 .option("--ssh-key FILE...", PATH, "Public SSH keys that cloud-init installs in the VM")
                 .option("--user-data FILE", PATH, "User data for cloud-init in the VM")
                 .option("--ram-backup", "Replicate the VM's memory and disk to a standby node, for failover");
-        return VmOptions.declare(deploy);
+        return VmOptions.declare(ContainerOptions.declare(deploy));
     }
 
-    /// The fields that the command line sets, or all fields of its file.
-    static Map<String, Object> fields(Arguments a, DocumentReader reader) throws IOException {
-        if (a.has("--file")) {
-            if (a.has("--image") || a.has("NAME")) {
-                throw new UsageException("Option --file cannot be combined with NAME or --image: the file sets both.");
+    /// The fields that a command line without --file sets.
+    static Map<String, Object> fields(Arguments a) throws IOException {
+        for (String option : List.of("--profile", "--remove-orphans")) {
+            if (a.has(option)) {
+                throw new UsageException("Option %s requires --file with a Compose file.".formatted(option));
             }
-            return file(a.file("--file"), reader);
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         String image = a.option("--image", VmOptions.image(a));
@@ -94,9 +94,12 @@ final class DeploymentWords {
             fields.put("image", image);
         }
         String name = a.option("NAME", "");
+        if (name.startsWith("-")) {
+            throw new UsageException("Unknown option %s.".formatted(name.substring(0, Math.min(2, name.length()))));
+        }
         if (name.isEmpty()) {
             if (image.isEmpty()) {
-                throw new UsageException("Missing image. Use --image nginx, --vm IMAGE or --file app.json.");
+                throw new UsageException("Missing image. Use --image nginx, --vm IMAGE or --file compose.yaml.");
             }
             name = name(image);
         }
@@ -106,19 +109,8 @@ final class DeploymentWords {
             fields.put("namespace", a.option("--namespace", dot < 0 ? "" : name.substring(dot + 1)));
         }
         options(a, fields);
+        ContainerOptions.addTo(a, fields);
         machine(a, fields);
-        return fields;
-    }
-
-    private static Map<String, Object> file(Path file, DocumentReader reader) throws IOException {
-        if (!(reader.read(file.toString(), TextFile.read(file)) instanceof Map<?, ?> read)) {
-            throw new IllegalArgumentException(
-                    "%s has no deployment: expected an object with the fields name and image.".formatted(file));
-        }
-        Map<String, Object> fields = new LinkedHashMap<>();
-        read.forEach((name, value) -> fields.put(name.toString(), value));
-        // It is for the editor.
-        fields.remove("$schema");
         return fields;
     }
 
@@ -167,9 +159,6 @@ final class DeploymentWords {
         several(a, "--config", "config", fields);
         several(a, "--secret", "secrets", fields);
         several(a, "--command", "command", fields);
-        if (a.has("--env")) {
-            fields.put("environment", a.pairs("--env"));
-        }
         if (a.has("--volume")) {
             fields.put(
                     "volumes",
@@ -186,7 +175,7 @@ final class DeploymentWords {
         }
         Map<String, Object> resources = new LinkedHashMap<>();
         if (a.has("--memory")) {
-            resources.put("memoryMiB", a.number("--memory"));
+            resources.put("memoryMiB", a.is("--memory", "unlimited") ? "unlimited" : a.number("--memory"));
         }
         if (a.has("--cpus")) {
             resources.put("processors", a.decimal("--cpus"));
@@ -220,6 +209,11 @@ final class DeploymentWords {
         String[] parts = value.split(":", 3);
         if (parts.length < 2 || parts[0].isEmpty()) {
             throw new UsageException("Invalid --volume \"%s\": expected SOURCE:TARGET.".formatted(value));
+        }
+        if (parts[0].matches("[.~].*|[^/].*/.*")) {
+            throw new UsageException(
+                    "Invalid --volume \"%s\": nodes cannot mount your files. Use --config or a named volume."
+                            .formatted(value));
         }
         Map<String, Object> volume = new LinkedHashMap<>();
         volume.put("kind", parts[0].startsWith("/") ? "host" : "local");

@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.deploy;
 
-import network.mycelium.containers.core.Requests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -21,6 +20,7 @@ import network.mycelium.component.Directive.State;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Placement;
+import network.mycelium.containers.core.Requests;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;
@@ -178,13 +178,14 @@ public final class DeploymentDirectives {
         return directive(standing(before).with("replicas", replicas));
     }
 
-    /// What has parts keeps those that are not said again.
+    /// An object keeps the parts that the changes omit, and loses those that they set to null.
     private static Map<String, Object> merged(Map<String, Object> before, Map<String, Object> changes) {
         Map<String, Object> merged = new LinkedHashMap<>(before);
         changes.forEach((name, value) -> {
             if (value instanceof Map<?, ?> parts && merged.get(name) instanceof Map<?, ?> old) {
                 Map<Object, Object> all = new LinkedHashMap<>(old);
                 all.putAll(parts);
+                all.values().removeIf(part -> part == null);
                 merged.put(name, all);
             } else {
                 merged.put(name, value);
@@ -267,7 +268,8 @@ public final class DeploymentDirectives {
 
     private static int places(Deployment deployment) {
         // All selected nodes take their share of a parallel job.
-        if (deployment.replicas() == Deployment.EVERYWHERE || (deployment.job().isPresent() && deployment.replicas() > 1)) {
+        if (deployment.replicas() == Deployment.EVERYWHERE
+                || (deployment.job().isPresent() && deployment.replicas() > 1)) {
             return Directive.ALL;
         }
         return deployment.hasCopy() ? PAIR * deployment.replicas() : deployment.replicas();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.component.director.file.FileDocumentReader;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.ServiceClass;
@@ -16,21 +17,27 @@ import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
-import network.mycelium.node.command.JsonText;
 import network.mycelium.node.command.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What stands after `deploy` says the same as a file.
 class DeploymentWordsTest {
+    private static final Command DEPLOY =
+            DeploymentWords.declare(Command.named("deploy", "Deploy")).runs(DeploymentWordsTest::fields);
+
     private static Arguments arguments(Path directory, String... words) {
-        Command deploy =
-                DeploymentWords.declare(Command.named("deploy", "Deploy")).runs(DeploymentWordsTest::fields);
-        return Arguments.parse(deploy, List.of(words), InputStream.nullInputStream(), directory);
+        return Arguments.parse(DEPLOY, List.of(words), InputStream.nullInputStream(), directory)
+                .givenIn(Map.of("LANG", "de"));
     }
 
     private static Map<String, Object> fields(Arguments arguments) throws IOException {
-        return DeploymentWords.fields(arguments, (_, text) -> JsonText.parse(text));
+        var reader = new FileDocumentReader();
+        return arguments.has("--file")
+                ? new DeployFiles(arguments, DEPLOY, reader).document(reader)
+                : DeploymentWords.fields(arguments);
     }
 
     @Test
@@ -130,5 +137,65 @@ class DeploymentWordsTest {
         assertThatThrownBy(() -> deployment("--image", "a", "--volume", "d:/data:z"))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("expected ro or rw");
+    }
+
+    @Test
+    void the_options_of_docker_run_mean_the_same(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("a.env"), "# Comment\r\nA=\"1\" # all\r\nB=2\r\n");
+        String line =
+                "--image a -p 8080:80 -p 127.0.0.1:53:53/udp --port 81:82 -v d:/d:ro -e LANG -e B=3 --env-file a.env"
+                        + " -m unlimited -u 7 --restart no --cap-drop chown --read-only --add-host h:::1";
+        Deployment web =
+                Document.of(fields(arguments(directory, line.split(" ", -1)))).deployment();
+
+        assertThat(web.ports())
+                .containsExactly(
+                        new Port("", 81, 82, Port.Protocol.TCP),
+                        new Port("", 80, 80, Port.Protocol.TCP, 8080, ""),
+                        new Port("", 53, 53, Port.Protocol.UDP, 53, "127.0.0.1"));
+        assertThat(web.program().environment()).isEqualTo(Map.of("A", "\"1\" # all", "B", "3", "LANG", "de"));
+        assertThat(web.volumes().getFirst().readOnly()).isTrue();
+        assertThat(web.restart()).isEqualTo(Deployment.Restart.NEVER);
+        assertThat(web.security().readOnly()).isTrue();
+    }
+
+    @Test
+    void the_options_of_a_job_set_its_fields() throws IOException {
+        assertThat(fields(arguments(
+                        Path.of(""),
+                        "a --retries 2 --deadline 1h --depends-on db:healthy --depends-on b".split(" ", -1))))
+                .containsEntry("job", Map.of("retries", 2, "deadlineSeconds", 3600L))
+                .containsEntry("dependsOn", Map.of("db", "healthy", "b", "started"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --image a -p 80           | name one port of the host, as in 8080:80
+            --image a -p 1:2:3        | expected [[ADDRESS:]HOST:]CONTAINER
+            --image a -e UNSET        | UNSET is not set in your environment
+            --image a -v ./src:/src   | nodes cannot mount your files
+            --image a -d              | Unknown option -d
+            --image a --profile dev   | requires --file
+            -f a.json --replicas 3    | cannot be combined with --replicas
+            -f a.json -f a.json       | Only Compose files can be merged
+            -f . -e A=1               | cannot be combined with --env
+            """)
+    void what_would_be_misread_is_refused(String line, String message, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("a.json"), "{}");
+        Files.writeString(directory.resolve("compose.yaml"), "services: {}");
+
+        assertThatThrownBy(() -> fields(arguments(directory, line.split(" ", -1))))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void a_directory_stands_for_its_compose_file_and_the_override(@TempDir Path directory) throws IOException {
+        Path main = Files.writeString(directory.resolve("docker-compose.yml"), "services: {}");
+        Path override = Files.writeString(directory.resolve("docker-compose.override.yml"), "volumes: {}");
+        var files = new DeployFiles(arguments(directory, "-f", "."), DEPLOY, new FileDocumentReader());
+
+        assertThat(files.isCompose()).isTrue();
+        assertThat(files.sources()).extracting(source -> source.file()).containsExactly(main, override);
     }
 }

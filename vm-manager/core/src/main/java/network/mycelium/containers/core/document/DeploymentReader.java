@@ -23,11 +23,11 @@ import network.mycelium.containers.core.Placement.Preference;
 import network.mycelium.containers.core.Pod;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Replication;
+import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.Volume;
-import network.mycelium.node.command.SecretNames;
 import network.mycelium.support.json.Fields;
 
 /// What the fields of a document mean, and what they are where they are missing.
@@ -144,15 +144,19 @@ final class DeploymentReader {
 
     static Program program(Fields fields) {
         Map<String, String> environment = fields.pairs("environment", 256);
+        List<String> exempt = fields.texts(SecretVariables.EXEMPT, 256);
         for (String variable : environment.keySet()) {
             if (variable.isEmpty() || variable.contains("=")) {
                 throw fields.fault("environment", "a variable name must not be empty or contain \"=\"");
             }
-            if (SecretNames.isSecret(variable) && !environment.get(variable).isEmpty()) {
+            if (SecretVariables.isSecret(variable)
+                    && !environment.get(variable).isEmpty()
+                    && !exempt.contains(variable)) {
                 throw fields.fault(
                         "environment." + Fields.shown(variable),
                         "this looks secret, and every member can read a deployment: "
-                                + "store it with `container secret`, and name it under \"secrets\"");
+                                + "store it with `container secret`, and name it under \"secrets\"; "
+                                + "or list it in \"publicVariables\"");
             }
         }
         return new Program(

@@ -1,0 +1,3 @@
+/// Translates a Compose project into deployment documents. Begin with
+/// [Translator][network.mycelium.containers.provider.compose.translate.Translator].
+package network.mycelium.containers.provider.compose.translate;
