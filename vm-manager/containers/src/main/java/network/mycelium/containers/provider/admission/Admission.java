@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.Job;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
@@ -68,14 +69,21 @@ public final class Admission implements DocumentAdmission {
 
     @Override
     public Map<String, Object> withDefaults(Map<String, Object> fields) {
-        boolean isTenant = fields.get("namespace") instanceof String namespace && tenants.quota(namespace).isPresent();
-        if (!isTenant || Stream.of("machine", "driver", "kind").anyMatch(fields::containsKey) || !(fields.getOrDefault("security", Map.of()) instanceof Map<?, ?> given)) {
-            return fields;
-        }
-        Map<Object, Object> security = new LinkedHashMap<>(given);
-        security.putIfAbsent("userNamespace", true);
         Map<String, Object> all = new LinkedHashMap<>(fields);
-        all.put("security", security);
+        if (fields.get("job") != null) {
+            // A node of an earlier version does not know jobs, and would restart the program forever.
+            all.putIfAbsent("restart", "never");
+        }
+        boolean isTenant = fields.get("namespace") instanceof String namespace
+                && tenants.quota(namespace).isPresent();
+        boolean isContainer = !fields.containsKey("machine")
+                && !"service".equals(fields.get("kind"))
+                && Driver.CONTAINER.equals(fields.getOrDefault("driver", Driver.CONTAINER));
+        if (isTenant && isContainer && fields.getOrDefault("security", Map.of()) instanceof Map<?, ?> given) {
+            Map<Object, Object> security = new LinkedHashMap<>(given);
+            security.putIfAbsent("userNamespace", true);
+            all.put("security", security);
+        }
         return all;
     }
 

@@ -5,7 +5,7 @@ import network.mycelium.containers.core.Deployment;
 
 /// What a document must pass before it is signed.
 public interface DocumentAdmission {
-    /// Adds what the document's namespace requires.
+    /// Adds what a job or the document's namespace implies.
     Map<String, Object> withDefaults(Map<String, Object> fields);
 
     /// @throws IllegalArgumentException if it has an invalid schedule, closes a cycle of dependencies, or exceeds what

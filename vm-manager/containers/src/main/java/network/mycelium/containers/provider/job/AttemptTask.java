@@ -119,9 +119,9 @@ final class AttemptTask implements TaskContext {
         awaitRelease();
     }
 
-    /// For a container that has ended.
+    /// For a container that has ended. One that lost its fencing lease has not failed.
     private static Outcome outcomeOf(Container ended) {
-        if (ended.exitCode() < 0) {
+        if (ended.fault().contains("its fence ended")) {
             return new Outcome.Lost(ended.fault());
         }
         return new Outcome.Exited(ended.exitCode(), ended.fault());

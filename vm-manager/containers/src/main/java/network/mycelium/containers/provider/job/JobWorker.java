@@ -173,7 +173,7 @@ final class JobWorker {
         seen = next;
         Duration pause = apply(now, stored.job(), next, local);
         health = judge(now, next, permit);
-        return permit.replicas() == 0 && pause.compareTo(ACTIVE) > 0 ? ACTIVE : pause;
+        return health.state() == State.STARTING && pause.compareTo(ACTIVE) > 0 ? ACTIVE : pause;
     }
 
     private Map<Long, Outcome> outcomes() {

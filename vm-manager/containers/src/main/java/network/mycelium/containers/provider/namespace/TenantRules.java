@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.namespace;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Volume;
@@ -25,6 +26,9 @@ public final class TenantRules {
         }
         if (!deployment.security().capabilities().isEmpty()) {
             found.add("security.capabilities: a tenant cannot add capabilities");
+        }
+        if (Stream.of("memlock", "nice", "rtprio").anyMatch(deployment.pod().sandbox().ulimits()::containsKey)) {
+            found.add("ulimits: a tenant cannot set memlock, nice or rtprio");
         }
         if (!deployment.security().seccomp()) {
             found.add("security.seccomp: a tenant cannot disable seccomp");

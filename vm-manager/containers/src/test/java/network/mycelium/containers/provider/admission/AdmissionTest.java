@@ -80,6 +80,7 @@ class AdmissionTest {
                         "security.capabilities", "'security': {'userNamespace': true, 'capabilities': ['CAP_NET_RAW']}",
                         "security.seccomp", "'security': {'userNamespace': true, 'seccomp': false}",
                         "security.userNamespace", "'security': {}",
+                        "ulimits", "'ulimits': {'rtprio': {'soft': 99, 'hard': 99}}",
                         "class", "'class': 'critical-infrastructure'",
                         "replicas", "'replicas': 'all'",
                         "resources.memoryMiB", "'resources': {'memoryMiB': 'unlimited'}")
