@@ -62,6 +62,14 @@ public final class Admission implements DocumentAdmission {
                 .toList();
     }
 
+    private List<Deployment> members(String namespace, List<Deployment> planned) {
+        Map<String, Deployment> all = new LinkedHashMap<>();
+        Stream.concat(members(namespace).stream(), planned.stream())
+                .filter(each -> each.namespace().equals(namespace))
+                .forEach(each -> all.put(each.key(), each));
+        return List.copyOf(all.values());
+    }
+
     /// Empty if the namespace is not a tenant.
     Optional<QuotaLedger> ledger(String namespace) {
         return tenants.quota(namespace).map(quota -> new QuotaLedger(quota, members(namespace)));
@@ -88,10 +96,11 @@ public final class Admission implements DocumentAdmission {
     }
 
     @Override
-    public void check(Deployment deployment) {
+    public void check(Deployment deployment, List<Deployment> planned) {
         deployment.job().filter(Job::isScheduled).ifPresent(job -> CronSchedule.check(job.schedule()));
         if (!deployment.dependsOn().isEmpty()) {
             DependencyGraph graph = graph();
+            planned.forEach(each -> graph.deployments().put(each.instance(), each));
             graph.deployments().put(deployment.instance(), deployment);
             graph.cycle(deployment.instance())
                     .or(() -> deployment.dependsOn().stream().flatMap(each -> graph.mismatch(each).stream()).findFirst())
@@ -100,7 +109,7 @@ public final class Admission implements DocumentAdmission {
                     });
         }
         tenants.quota(deployment.namespace())
-                .flatMap(quota -> refusal(quota, members(deployment.namespace()), deployment))
+                .flatMap(quota -> refusal(quota, members(deployment.namespace(), planned), deployment))
                 .ifPresent(why -> {
                     throw new IllegalArgumentException("%s is refused: %s. See `container namespaces`.".formatted(deployment.instance(), why));
                 });

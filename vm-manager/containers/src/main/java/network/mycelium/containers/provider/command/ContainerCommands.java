@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.command;
 
+import network.mycelium.containers.provider.namespace.NamespaceScope;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.parsedBy;
@@ -109,7 +110,7 @@ public final class ContainerCommands implements CommandGroup {
                                 .example("web:/etc/nginx/nginx.conf nginx.conf")
                                 .example("index.html web:/srv/index.html")
                                 .runs(this::copy),
-                        Command.named("logs", "Show the logs of a deployment from all nodes")
+                        NamespaceScope.declare(Command.named("logs", "Show the logs of a deployment from all nodes"))
                                 .argument(REPLICA, REPLICA_HELP)
                                 .option("--follow|-f", "Keep printing new lines, also of replicas that start later")
                                 .option(
@@ -124,7 +125,7 @@ public final class ContainerCommands implements CommandGroup {
                                 .example("web -f")
                                 .example("web/2 --since 1h30m")
                                 .runs(this::logs),
-                        Command.named("exec", "Run a command in a container on any node")
+                        NamespaceScope.declare(Command.named("exec", "Run a command in a container on any node"))
                                 .details("A terminal is allocated if the caller has one.")
                                 .argument(REPLICA, REPLICA_HELP)
                                 .argument("[--] COMMAND...", "The program and its arguments")
@@ -266,6 +267,7 @@ public final class ContainerCommands implements CommandGroup {
 
     private Object logs(Arguments a, PrintStream out) throws Exception {
         String name = a.text("DEPLOYMENT");
+        NamespaceScope.of(a).requireAmong(name, places.deployments());
         boolean follow = a.has("--follow");
         int tail = a.is("--tail", "all") ? -1 : a.number("--tail", follow ? 10 : -1);
         Optional<Instant> since = a.has("--since") ? Optional.of(a.get("--since", Instant.class)) : Optional.empty();
@@ -308,6 +310,7 @@ public final class ContainerCommands implements CommandGroup {
         // Docker's -it is skipped here. As declared flags, -i and -t would be taken out of the program's arguments.
         int first = a.word(0).matches("-[it]+") ? 1 : 0;
         String name = a.word(first);
+        NamespaceScope.of(a).requireAmong(name, places.deployments());
         ReplicaHandle replica = replicas.find(name).stream().findFirst().orElseThrow(() -> places.missing(name));
         List<String> command = a.words().subList(first + 1, a.words().size());
         if (command.isEmpty()) {

@@ -1,5 +1,12 @@
 package network.mycelium.containers.provider.command;
 
+import network.mycelium.containers.provider.namespace.Tenants;
+import network.mycelium.containers.provider.namespace.NamespaceScope;
+import network.mycelium.containers.provider.job.JobRuns;
+import network.mycelium.containers.provider.job.JobFailedException;
+import network.mycelium.containers.provider.deploy.DocumentAdmission;
+import java.util.Optional;
+import java.io.IOException;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.PATH;
 import static network.mycelium.node.command.ValueType.duration;
@@ -48,6 +55,7 @@ public final class DeployCommands implements CommandGroup {
 
     private final Engine engine;
     private final Deployments deployments;
+    private final Tenants tenants;
     private final ContainerImages images;
     private final DocumentReader reader;
     private final DeploymentDirectives directing;
@@ -62,6 +70,8 @@ public final class DeployCommands implements CommandGroup {
     public DeployCommands(
             @Reference Engine engine,
             @Reference Deployments deployments,
+            @Reference DocumentAdmission admission,
+            @Reference Tenants tenants,
             @Reference ContainerImages images,
             @Reference DocumentReader reader,
             @Reference SourceReader sources,
@@ -72,17 +82,18 @@ public final class DeployCommands implements CommandGroup {
         this.engine = engine;
         this.deployments = deployments;
         this.images = images;
+        this.tenants = tenants;
         this.reader = reader;
         this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.tables = new ServiceTables(director, directing, services, identity);
         this.sources = sources;
         this.stores = () -> new InlineValues(sealed, director, deployments);
-        this.projects = new ProjectCommands(engine, director, directing, sources, stores, this::reached);
+        this.projects = new ProjectCommands(engine, director, directing, admission, sources, stores, this::reached);
     }
 
     private Command declareDeploy() {
         return DeploymentWords.declare(
-                        Command.named("deploy", "Create or update containers, a Compose project or a VM"))
+                        NamespaceScope.declare(Command.named("deploy", "Create or update containers, a Compose project or a VM")))
                 .details("""
                         The network spreads the replicas over the nodes, behind one service address.
                         An update changes the options that you give and keeps all others.
@@ -99,11 +110,17 @@ public final class DeployCommands implements CommandGroup {
                 .example("web --image nginx:1.27 --replicas 3 --port 80 --memory 512M --cpus 0.5")
                 .example("db --vm alpine-vm --disk 20G --ssh-key id_ed25519.pub")
                 .example("--file compose.yaml")
-                .runs(this::deploy);
+                .runs((a, out) -> {
+                    try {
+                        return deploy(a, out);
+                    } catch (JobFailedException e) {
+                        throw e.asCommandFailure();
+                    }
+                });
     }
 
     private Command declareUndeploy() {
-        return Command.named("undeploy", "Remove a deployment or a Compose project from all nodes")
+        return NamespaceScope.declare(Command.named("undeploy", "Remove a deployment or a Compose project from all nodes"))
                 .details("Its volumes and disks are retained.")
                 .argument("[DEPLOYMENT]", "The deployment to remove")
                 .option("--file|-f FILE...", PATH, "Remove what `deploy` created from this file")
@@ -121,7 +138,7 @@ public final class DeployCommands implements CommandGroup {
                         "container",
                         deploy,
                         undeploy,
-                        Command.named("scale", "Set the number of replicas of a deployment")
+                        NamespaceScope.declare(Command.named("scale", "Set the number of replicas of a deployment"))
                                 .argument("DEPLOYMENT", "The deployment to scale")
                                 .argument(
                                         "N",
@@ -131,14 +148,14 @@ public final class DeployCommands implements CommandGroup {
                                 .usesKey()
                                 .example("web 3")
                                 .runs(this::scale),
-                        Command.named("services", "List deployments with their addresses and status")
+                        NamespaceScope.declare(Command.named("services", "List deployments with their addresses and status"))
                                 .argument("[DEPLOYMENT]", "List the replicas of this deployment instead")
                                 .access(Access.READ_ONLY)
                                 .answers(
                                         "[service, address, ports:texts, replicas, image, revision:integer, nodes:texts, problem] | "
                                                 + "[replica, node, address:text?, serving, revision:integer, problem]")
                                 .example("web")
-                                .runs(a -> a.has("DEPLOYMENT") ? tables.replicas(a.text("DEPLOYMENT")) : tables.all()))
+                                .runs(a -> a.has("DEPLOYMENT") ? tables.replicas(permitted(a)) : tables.all(NamespaceScope.of(a))))
                 .topic("Deployments");
     }
 
@@ -149,6 +166,37 @@ public final class DeployCommands implements CommandGroup {
                 : List.of();
     }
 
+    private String permitted(Arguments a) {
+        NamespaceScope.of(a).requireAmong(a.text("DEPLOYMENT"), directing.all().keySet());
+        return a.text("DEPLOYMENT");
+    }
+
+    /// @throws UsageException if the call is limited to namespaces
+    private static void requireUnlimited(Arguments a) {
+        if (NamespaceScope.of(a).isLimited()) {
+            throw new UsageException("Options --file and --within are mutually exclusive.");
+        }
+    }
+
+    /// The fields that the options set, with their secret variables sealed.
+    private Map<String, Object> patch(Arguments a, InlineValues values) throws IOException {
+        NamespaceScope scope = NamespaceScope.of(a);
+        Map<String, Object> given = DeploymentWords.fields(a);
+        String instance = DeploymentDirectives.instance(given);
+        scope.require(instance);
+        // A limited caller must not read a file of this node as a disk.
+        Map<String, Object> patch =
+                sealedPatch(scope.isLimited() ? given : VmOptions.withImportedDisk(a, given, engine, images), values);
+        if (scope.isLimited()) {
+            scope.require(
+                    directing.changed(patch, false).deployment(),
+                    Optional.ofNullable(directing.all().get(instance))
+                            .map(present -> directing.standing(present).deployment()),
+                    tenants);
+        }
+        return patch;
+    }
+
     private Object deploy(Arguments a, PrintStream out) throws Exception {
         int seconds = a.is("--wait", "-1")
                 ? 0
@@ -156,14 +204,14 @@ public final class DeployCommands implements CommandGroup {
         InlineValues values = stores.get();
         String fields;
         if (a.has("--file")) {
+            requireUnlimited(a);
             var files = new DeployFiles(a, deploy, sources);
             if (files.isCompose()) {
                 return projects.deploy(a, files, seconds, out);
             }
             fields = Json.write(VariableSealing.sealed(files.document(reader), values));
         } else {
-            fields = Json.write(
-                    sealedPatch(VmOptions.withImportedDisk(a, DeploymentWords.fields(a), engine, images), values));
+            fields = Json.write(patch(a, values));
         }
         var warnings = new DeployWarnings(a, out);
         DeploymentRequest request = (a.has("--file") ? DeploymentRequest.of(fields) : DeploymentRequest.patch(fields))
@@ -188,7 +236,7 @@ public final class DeployCommands implements CommandGroup {
             change.awaitReady(Duration.ofSeconds(seconds), progress(a, out));
         }
         warnings.awaitCopy(change, seconds);
-        return warnings.addTo(reached(Document.parse(change.document()).deployment()));
+        return warnings.addTo(reached(Document.parse(change.document()).deployment(), seconds > 0));
     }
 
     private Map<String, Object> sealedPatch(Map<String, Object> patch, InlineValues values) {
@@ -210,7 +258,10 @@ public final class DeployCommands implements CommandGroup {
         };
     }
 
-    private Shown reached(Deployment deployment) {
+    private Shown reached(Deployment deployment, boolean waited) {
+        if (deployment.job().isPresent()) {
+            return JobRuns.deployed(deployment, waited);
+        }
         String address = deployment.address();
         List<String> places = deployment.ports().stream()
                 .map(port ->
@@ -236,6 +287,7 @@ public final class DeployCommands implements CommandGroup {
 
     private Object undeploy(Arguments a, PrintStream out) throws Exception {
         if (a.has("--file")) {
+            requireUnlimited(a);
             var files = new DeployFiles(a, undeploy, sources);
             return files.isCompose()
                     ? projects.undeploy(a, files, out)
@@ -244,7 +296,7 @@ public final class DeployCommands implements CommandGroup {
         if (a.has("--namespace") || a.has("--env-file") || a.has("--remove-orphans")) {
             throw new UsageException("These options require --file. Name one deployment as NAME.NAMESPACE.");
         }
-        return remove(a.text("DEPLOYMENT"));
+        return remove(permitted(a));
     }
 
     private Object remove(String instance) throws Exception {
@@ -263,7 +315,7 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Object scale(Arguments a) throws Exception {
-        String instance = a.text("DEPLOYMENT");
+        String instance = permitted(a);
         int replicas = a.is("N", "all") ? Deployments.ALL_NODES : a.number("N");
         String count = switch (replicas) {
             case Deployments.ALL_NODES -> "one replica on each node";

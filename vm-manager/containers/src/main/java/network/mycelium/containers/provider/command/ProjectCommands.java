@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.command;
 
+import network.mycelium.containers.provider.job.JobFailedException;
+import network.mycelium.containers.provider.deploy.DocumentAdmission;
+import java.util.function.BiFunction;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
@@ -34,14 +36,15 @@ import network.mycelium.node.command.Shown;
 
 /// `deploy` and `undeploy` for a Compose project. Nothing is signed until every service has passed all checks.
 ///
-/// @param reached describes a deployment that is ready
+/// @param reached describes a deployment, given whether the command has waited for it
 record ProjectCommands(
         Engine engine,
         Director director,
         DeploymentDirectives directing,
+        DocumentAdmission admission,
         SourceReader reader,
         Supplier<InlineValues> stores,
-        Function<Deployment, Shown> reached) {
+        BiFunction<Deployment, Boolean, Shown> reached) {
 
     /// @param seconds how long to wait for all services; 0 not to wait
     Object deploy(Arguments a, DeployFiles files, int seconds, PrintStream out) throws Exception {
@@ -76,7 +79,7 @@ record ProjectCommands(
                     .map(why ->
                             new Shown(change.name() + ": " + why, Map.of("deployment", change.name(), "pending", why)))
                     .orElseGet(() ->
-                            reached.apply(Document.parse(change.document()).deployment()));
+                            reached.apply(Document.parse(change.document()).deployment(), waits));
             lines.add(result.text());
             results.add(result.data());
         }
@@ -91,6 +94,9 @@ record ProjectCommands(
             change.awaitReady(
                     left.isPositive() ? left : Duration.ofSeconds(1),
                     line -> progress.accept(change.name() + ": " + line));
+        } catch (JobFailedException e) {
+            // It names its job, and has the exit code.
+            throw e;
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
                     e.getMessage().startsWith(change.name()) ? e.getMessage() : change.name() + ": " + e.getMessage(),
@@ -106,6 +112,7 @@ record ProjectCommands(
         List<String> faults = new ArrayList<>();
         List<Document> documents = new ArrayList<>();
         Map<String, Node> sources = new HashMap<>();
+        List<Deployment> admitted = new ArrayList<>();
         List<Directive> planned = new ArrayList<>();
         for (TranslatedService service : services) {
             Document document = service.document();
@@ -115,7 +122,9 @@ record ProjectCommands(
                         .about("%s exists and is not of this project; --force replaces it".formatted(instance)));
             }
             try {
-                Document pinned = pinning.pinned(directing.changed(document.fields(), true), true);
+                Document pinned = pinning.pinned(directing.changed(admission.withDefaults(document.fields()), true), true);
+                admission.check(pinned.deployment(), admitted);
+                admitted.add(pinned.deployment());
                 document = service.withImage(pinned);
                 planned.add(directing.directive(pinned));
                 sources.put(planned.getLast().key(), service.source());

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.command;
 
+import network.mycelium.containers.provider.namespace.NamespaceScope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,14 +24,14 @@ import network.mycelium.node.command.Table;
 
 /// The tables of `container services`.
 record ServiceTables(Director director, DeploymentDirectives directing, Services services, NetworkIdentity identity) {
-    Table all() {
+    Table all(NamespaceScope scope) {
         Map<String, ServiceView> views = new LinkedHashMap<>();
         services.all().forEach(view -> views.put(view.key(), view));
         List<NodeReport> nodes = director.nodes();
         Table table = Table.of("service", "address", "ports", "replicas", "image", "revision", "nodes", "problem");
         for (Directive directive : directing.all().values()) {
             Deployment deployment = DeploymentDirectives.document(directive).deployment();
-            if (deployment.job().isPresent()) {
+            if (deployment.job().isPresent() || !scope.includes(deployment.namespace())) {
                 continue;
             }
             List<Replica> serving = views.containsKey(deployment.key())

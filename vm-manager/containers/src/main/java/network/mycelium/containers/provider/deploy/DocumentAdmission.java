@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.deploy;
 
+import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Deployment;
 
@@ -10,5 +11,10 @@ public interface DocumentAdmission {
 
     /// @throws IllegalArgumentException if it has an invalid schedule, closes a cycle of dependencies, or exceeds what
     ///     its namespace permits
-    void check(Deployment deployment);
+    default void check(Deployment deployment) {
+        check(deployment, List.of());
+    }
+
+    /// As [#check(Deployment)], after other deployments that are about to be signed.
+    void check(Deployment deployment, List<Deployment> planned);
 }

@@ -185,7 +185,9 @@ final class JobWorker {
                 || (obstacle != null && retryNanos - System.nanoTime() > 0)) {
             return 0;
         }
-        return (int) Math.ceilDiv(spec.replicas(), Math.max(1, host.nodes().applyAsLong(instance)));
+        int share = (int) Math.ceilDiv(spec.replicas(), Math.max(1, host.nodes().applyAsLong(instance)));
+        int perNode = spec.replication().perNode();
+        return perNode == 0 ? share : Math.min(share, perNode);
     }
 
     /// @return the time until the next step

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.namespace;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,9 +35,9 @@ public record NamespaceScope(List<String> namespaces) {
         return !isLimited() || namespaces.contains(namespace);
     }
 
-    /// @param name `NAME` or `NAME.NAMESPACE`, optionally followed by `/REPLICA`
+    /// @param name `NAME` or `NAME.NAMESPACE`, optionally followed by `/REPLICA` and `+SIDECAR`
     public boolean includesDeployment(String name) {
-        String[] parts = name.split("/", 2)[0].split("\\.", 2);
+        String[] parts = name.split("[/+]", 2)[0].split("\\.", 2);
         return includes(parts.length == 1 ? Deployment.DEFAULT_NAMESPACE : parts[1]);
     }
 
@@ -71,6 +72,21 @@ public record NamespaceScope(List<String> namespaces) {
         }
     }
 
+    /// `deploy` stores a variable that looks secret as `auto.NAMESPACE.…`.
+    private static boolean isOwn(String value, String namespace) {
+        return value.replaceFirst("^auto\\.", "").startsWith(namespace + ".");
+    }
+
+    /// As [#require(String)], and the deployment must exist. So a limited caller can neither name a container by its
+    /// ID, nor get an error that lists the deployments of others.
+    public void requireAmong(String name, Collection<String> deployments) {
+        require(name);
+        if (isLimited() && !deployments.contains(name.split("[/+]", 2)[0])) {
+            throw new IllegalArgumentException(
+                    "There is no deployment %s. See `container services`.".formatted(Fields.shown(name)));
+        }
+    }
+
     private static Stream<String> published(Deployment deployment) {
         return deployment.ports().stream().filter(Port::isPublished).map(Port::publication);
     }
@@ -79,7 +95,7 @@ public record NamespaceScope(List<String> namespaces) {
             String field, Deployment wanted, Optional<Deployment> before, Function<Deployment, List<Deployment.Given>> values) {
         List<String> known = before.map(values).orElse(List.of()).stream().map(Deployment.Given::name).toList();
         for (Deployment.Given value : values.apply(wanted)) {
-            if (!known.contains(value.name()) && !value.name().startsWith(wanted.namespace() + ".")) {
+            if (!known.contains(value.name()) && !isOwn(value.name(), wanted.namespace())) {
                 throw new IllegalArgumentException("%s: only an operator can add %s, because its name does not begin with \"%s.\"."
                         .formatted(field, value.name(), wanted.namespace()));
             }

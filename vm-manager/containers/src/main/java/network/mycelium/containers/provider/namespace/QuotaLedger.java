@@ -1,5 +1,7 @@
 package network.mycelium.containers.provider.namespace;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import network.mycelium.containers.provider.namespace.Quota.Resource;
 public final class QuotaLedger {
     private final Quota quota;
     private final Map<Resource, Long> used = new HashMap<>();
+    private final Set<String> sharedVolumes = new HashSet<>();
     private final Map<String, Grant> grants = new TreeMap<>();
 
     /// @param replicas how many of a deployment's replicas may run
@@ -57,6 +60,7 @@ public final class QuotaLedger {
                 }
             }
             cost.forEach((resource, amount) -> used.merge(resource, amount, Long::sum));
+            deployment.volumes().stream().filter(Volume::shared).forEach(volume -> sharedVolumes.add(volume.source()));
         }
         return new Grant(deployment.replicas(), "");
     }
@@ -66,6 +70,7 @@ public final class QuotaLedger {
         long copies = deployment.hasCopy() ? 2 : 1;
         long volumes = deployment.volumes().stream()
                 .filter(volume -> volume.kind() == Volume.Kind.LOCAL || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
+                .filter(volume -> !volume.shared() || !sharedVolumes.contains(volume.source()))
                 .map(Volume::source)
                 .distinct()
                 .count();

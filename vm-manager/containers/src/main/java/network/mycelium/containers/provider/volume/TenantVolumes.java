@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.volume;
 
+import network.mycelium.containers.core.Volume;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,7 +41,7 @@ record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas
     private static String namespace(String volume) {
         String owner = volume.split("_", 2)[0];
         String[] parts = owner.split("\\.", -1);
-        if (owner.endsWith(".shared.volumes")) {
+        if (parts.length > 1 && owner.equals(Volume.sharedOwner(parts[0]))) {
             return parts[0];
         }
         return parts.length == 1 ? Deployment.DEFAULT_NAMESPACE : parts[1];
