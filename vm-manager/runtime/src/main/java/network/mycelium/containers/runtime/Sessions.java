@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +48,10 @@ record Sessions(Machine machine, ContainerPaths place, ContainerSpec spec) {
         try {
             // In a file, since it may have secrets, and all see a process's words.
             Files.writeString(process, new Config(spec).exec(what));
-            List<String> command = machine.runc()
-                    .command("exec", "--process", process.toString(), "--pid-file", pid.toString(), spec.id());
+            List<String> command = new ArrayList<>();
+            spec.foreignNetwork().ifPresent(network -> command.addAll(List.of("nsenter", "--net=" + network)));
+            command.addAll(machine.runc()
+                    .command("exec", "--process", process.toString(), "--pid-file", pid.toString(), spec.id()));
             return RuncExec.start(command, what.terminal(), silent, List.of(process, pid));
         } catch (IOException e) {
             throw new RuntimeFault("Cannot run a command in " + spec.id() + ": " + e.getMessage(), e);

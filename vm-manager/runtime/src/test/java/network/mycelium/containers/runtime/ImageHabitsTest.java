@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.runtime.oci.InitProgram;
+import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Options;
 import network.mycelium.containers.runtime.spec.Options.Ulimit;
@@ -79,6 +80,26 @@ class ImageHabitsTest {
                 assertThat(Lab.said(runtime, spec.build()))
                         .startsWith("100\n200\nunlimited\nlistens\n0\t2147483647\n")
                         .contains("size=8192k");
+            }
+        }
+    }
+
+    @Test
+    void a_command_runs_in_the_network_that_a_user_namespace_joins() throws Exception {
+        var lab = new Lab(folder);
+        try (var runtime = lab.runtime()) {
+            Container holder = runtime.start(lab.spec("holder", "sleep 1000").build());
+            Path network = Path.of("/proc", Long.toString(holder.pid()), "ns/net");
+            Container mapped = runtime.start(lab.spec("mapped", "sleep 1000")
+                    .networkNamespace(network)
+                    .security(new Security(false, true, true, Security.CAPABILITIES))
+                    .build());
+            Path expected = Files.readSymbolicLink(network);
+            assertThat(Files.readSymbolicLink(Path.of("/proc", Long.toString(mapped.pid()), "ns/net")))
+                    .isEqualTo(expected);
+            try (var exec = mapped.exec(ExecSpec.of("busybox", "readlink", "/proc/self/ns/net"))) {
+                assertThat(exec.err()).hasContent("");
+                assertThat(exec.out()).hasContent(expected.toString());
             }
         }
     }

@@ -150,9 +150,11 @@ public final class Config {
     private List<Map<String, Object>> namespaces(boolean unified) {
         var names = new ArrayList<Map<String, Object>>();
         Stream.of("pid", "ipc", "uts", "mount").forEach(type -> names.add(Map.of("type", type)));
-        names.add(spec.networkNamespace()
-                .map(path -> Map.<String, Object>of("type", "network", "path", path))
-                .orElse(Map.of("type", "network")));
+        if (spec.foreignNetwork().isEmpty()) {
+            names.add(spec.networkNamespace()
+                    .map(path -> Map.<String, Object>of("type", "network", "path", path))
+                    .orElse(Map.of("type", "network")));
+        }
         if (unified) {
             names.add(Map.of("type", "cgroup"));
         }

@@ -29,13 +29,11 @@ public record Sysctls(ContainerSpec spec) {
             return Optional.empty();
         }
         pairs.addAll(
-                0, List.of("nsenter", "--net=" + spec.networkNamespace().orElseThrow(), "sh", "-c", WRITE, "sysctl"));
+                0, List.of("nsenter", "--net=" + spec.foreignNetwork().orElseThrow(), "sh", "-c", WRITE, "sysctl"));
         return Optional.of(pairs);
     }
 
     private boolean isOutside(String name) {
-        return name.startsWith("net.")
-                && spec.security().userNamespace()
-                && spec.networkNamespace().isPresent();
+        return name.startsWith("net.") && spec.foreignNetwork().isPresent();
     }
 }

@@ -84,6 +84,12 @@ public record ContainerSpec(
         }
     }
 
+    /// The network namespace that must be entered before runc starts. runc 1.1 enters the user namespace first, and
+    /// then has no rights over a network that was prepared outside of it.
+    public Optional<Path> foreignNetwork() {
+        return networkNamespace.filter(_ -> security.userNamespace());
+    }
+
     /// The same with other devices, as when `gpu` has become a certain one.
     public ContainerSpec having(List<String> devices) {
         var changed = new Limits(limits.memoryBytes(), limits.processors(), limits.pids(), devices);

@@ -63,6 +63,9 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         if (spec.fenceFile().isPresent()) {
             link("fence", spec.fenceFile().get());
         }
+        if (spec.foreignNetwork().isPresent()) {
+            link("net", spec.foreignNetwork().get());
+        }
         if (spec.input()) {
             Runc.run(List.of("mkfifo", "-m", "600", state.resolve("in").toString()), Machine.QUICK);
         }

@@ -5,6 +5,7 @@
 #
 # A container's folder has, from the node: config.json; links 0, 1, ... to its layers, `upper` and `work` to its own files,
 # `log` to the folder of its log, `freezer` and `memory` to its control groups, and `fence` to its fence, if it has one.
+# A link `net` leads to a network namespace that runc inherits, because its configuration names none.
 # From here it has `supervisor` with this process, `pid` once the program runs, and `ended` afterwards: exit code, and programs killed for their memory.
 LC_ALL=C
 export LC_ALL
@@ -98,8 +99,10 @@ away() {
 run() {
     cd "$1" || exit 1
     echo $$ >supervisor
+    # Both wait for the kernel, so they overlap.
+    mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" root 2>runc.log &
     away
-    if ! mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" root 2>runc.log; then
+    if ! wait $!; then
         echo "1 0" >ended
         exit 1
     fi
@@ -115,8 +118,10 @@ run() {
         input=in
         exec 4<>in
     fi
+    enter=
+    [ ! -L net ] || enter="nsenter --net=net"
     {
-        "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID" <$input 2>&1 4>&-
+        $enter "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID" <$input 2>&1 4>&-
         echo $? >code
     } | keep
     read -r code <code
