@@ -238,7 +238,7 @@ class ContainerRefusalsIT {
             "--image",
             "busybox",
             "--replicas",
-            "3",
+            "all",
             "--wait",
             "40",
             "--command",

@@ -40,6 +40,16 @@ final class ExtraReplicas {
         return total;
     }
 
+    /// All placed replicas, without those on nodes that cannot run the instance. Such a node keeps trying.
+    int usable() {
+        return total + (int) sites.stream().filter(site -> site.unfit(key).isEmpty()).count();
+    }
+
+    /// Whether these replicas make up for every node that has none, or cannot run the instance.
+    boolean areEnough() {
+        return total > 0 && usable() >= directive.count();
+    }
+
     int on(Site site) {
         return extras.getOrDefault(site, 0);
     }
@@ -72,7 +82,7 @@ final class ExtraReplicas {
     }
 
     private boolean add(Predicate<Site> eligible) {
-        if (directive.spread().perNode() == 1 || sites.size() + total >= directive.count()) {
+        if (directive.spread().perNode() == 1 || usable() >= directive.count()) {
             return false;
         }
         Optional<Site> best = emptiest(eligible);
@@ -89,7 +99,7 @@ final class ExtraReplicas {
 
     /// Gives one up if it is too many, because another node has got its first replica.
     void yieldSurplus() {
-        if (total > 0 && sites.size() + total > directive.count()) {
+        if (total > 0 && usable() > directive.count()) {
             change(fullest(), -1);
         }
     }

@@ -227,7 +227,9 @@ public final class InstancePlacement {
     }
 
     private static boolean runsAll(PlacementRequest wish, Site site) {
-        return site.isHealthy(wish.key) && site.replicas(wish.key) > wish.extras.on(site);
+        return site.unfit(wish.key).isEmpty()
+                ? site.isHealthy(wish.key) && site.replicas(wish.key) > wish.extras.on(site)
+                : wish.extras.areEnough();
     }
 
     /// Whether a member's surplus replicas are dispensable: the other members run theirs, or its own are not healthy.
@@ -236,7 +238,7 @@ public final class InstancePlacement {
         Site own = byPeer.get(peer);
         return own == null
                 || !own.isHealthy(key)
-                || wish.sites.stream().allMatch(site -> site == own || runsAll(wish, site));
+                || wish.sites.stream().allMatch(site -> site == own || !site.unfit(key).isEmpty() || runsAll(wish, site));
     }
 
     /// Why the owner of an instance's data is not where the rest of its group is; empty if it is.

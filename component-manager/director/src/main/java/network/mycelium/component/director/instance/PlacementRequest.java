@@ -67,7 +67,7 @@ final class PlacementRequest {
 
     /// Whether all replicas are placed, or every node that could take one has one.
     boolean isPlaced() {
-        return sites.size() >= wanted() || (extras.total() > 0 && sites.size() + extras.total() >= directive.count());
+        return sites.size() >= wanted() || extras.areEnough();
     }
 
     /// Those that have it and may, whether they should keep it or not.

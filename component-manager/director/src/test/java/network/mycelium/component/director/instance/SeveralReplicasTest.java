@@ -114,6 +114,17 @@ class SeveralReplicasTest {
     }
 
     @Test
+    void the_others_make_up_for_a_node_that_cannot_run_it() {
+        LiveMember unfit = member(1, false, new Running("containers/web", "0.0.0.a", NodeState.UNFIT, "no root"));
+        LiveMember able = member(0, false, running(List.of("containers/web"), 3));
+
+        var placement = new InstancePlacement(List.of(web(3)), List.of(able, unfit));
+
+        assertThat(placement.replicas("containers/web")).isEqualTo(Map.of(Members.id(0), 3, Members.id(1), 1));
+        assertThat(placement.isWellPlaced("containers/web")).isTrue();
+    }
+
+    @Test
     void whatever_happened_the_count_is_right_afterwards_and_nothing_moves() {
         for (int run = 0; run < RUNS; run++) {
             var random = new Random(seed + run);

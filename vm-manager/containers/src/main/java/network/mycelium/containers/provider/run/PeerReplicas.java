@@ -61,7 +61,9 @@ final class PeerReplicas {
             return had;
         }
         List<String> dealt = dealt(deployment);
-        List<Integer> free = IntStream.rangeClosed(1, dealt.size())
+        // A node that cannot run its replica is dealt a number too, but others make up for it.
+        int most = deployment.replicas() == Deployment.EVERYWHERE ? dealt.size() : Math.min(dealt.size(), deployment.replicas());
+        List<Integer> free = IntStream.rangeClosed(1, most)
                 .filter(number -> !taken.contains(number))
                 .boxed()
                 .toList();
