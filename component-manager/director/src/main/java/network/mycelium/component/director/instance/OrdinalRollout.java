@@ -55,6 +55,12 @@ final class OrdinalRollout {
             course = "paused";
             return;
         }
+        Optional<Standing> failed = all.stream().filter(one -> !one.isOutdated() && one.hasFailed()).findFirst();
+        // A rollback has no rollout, and proceeds whatever has failed.
+        if (rollout.isPresent() && failed.isPresent()) {
+            course += "; %s has failed".formatted(failed.get().directive().instance());
+            return;
+        }
         if (all.stream().noneMatch(Standing::isHealthy)) {
             // Nothing can be lost, and they may need each other to become healthy.
             due = keys(outdated.stream());
