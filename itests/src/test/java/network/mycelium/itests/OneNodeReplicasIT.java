@@ -43,7 +43,7 @@ class OneNodeReplicasIT {
     }
 
     private static String file(String name, String fields) throws IOException {
-        String document = "{'name': '%s', 'image': 'nginx', 'resources': {'memoryMiB': 32}, %s}".formatted(name, fields);
+        String document = "{'name': '%s', 'image': 'nginx', 'resources': {'memoryMiB': 24}, %s}".formatted(name, fields);
         return Files.writeString(temp.resolve(name + ".json"), document.replace('\'', '"')).toString();
     }
 
@@ -96,6 +96,8 @@ class OneNodeReplicasIT {
         awaitServing("db", "db-0", "db-1");
         exec("db/0", "hostname >/data/name");
         exec("db/1", "hostname >/data/name");
+        exec("db/1", "httpd -p $MYCELIUM_ADDRESS:8080 -h /data >/dev/null 2>&1 </dev/null");
+        assertThat(exec("db/0", "wget -qO- http://db-1.db:8080/name")).isEqualTo("db-1");
 
         network.container("scale", "db", "1").ok();
         await().atMost(SOON).until(() -> network.containers("db", 0).size() == 1);
@@ -108,6 +110,17 @@ class OneNodeReplicasIT {
         assertThat(exec("db/1", "echo $VERSION $(cat /data/name)")).isEqualTo("2 db-1");
         assertThat(network.container("deploy", "--file", file("db", "'ports': [80]")).err()).contains("cannot change");
         network.undeploy("db");
+    }
+
+    @Test
+    void one_node_runs_110_replicas() throws Exception {
+        String many = file("many", "'replicas': 110, 'ports': [], 'command': ['sleep', '1000000'], 'stopSignal': 'KILL'");
+
+        network.deploy("--file", many);
+
+        assertThat(network.holders("many")).hasSize(110);
+        assertThat(exec("many/110", "hostname")).isEqualTo("many-110");
+        network.undeploy("many");
     }
 
     @Test

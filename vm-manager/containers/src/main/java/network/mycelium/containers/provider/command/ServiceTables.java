@@ -55,7 +55,7 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                     serving.size() + "/" + wanted,
                     source(deployment),
                     serving.stream().mapToLong(Replica::revision).max().orElse(deployment.revision()),
-                    serving.stream().map(replica -> name(replica.node())).toList(),
+                    serving.stream().map(replica -> name(replica.node())).distinct().toList(),
                     String.join("; ", problems));
         }
         return table;
@@ -113,7 +113,7 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
         Map<String, String> problems = new LinkedHashMap<>();
         director.nodes()
                 .forEach(node -> ReportedProblems.on(node, directive)
-                        .findFirst()
+                        .reduce((one, other) -> one + "; " + other)
                         .ifPresent(why -> problems.put(node.peer(), why)));
         List<Replica> replicas = services.all().stream()
                 .filter(view -> view.key().equals(deployment.key()))
