@@ -1,7 +1,5 @@
 package network.mycelium.component;
 
-import static network.mycelium.component.Directive.State.UNDECLARED;
-
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -95,7 +93,8 @@ public record Directive(
                 instance,
                 needs,
                 spread,
-                prefer, UNDECLARED);
+                prefer,
+                State.UNDECLARED);
     }
 
     /// Of a component as a whole.
@@ -223,8 +222,7 @@ public record Directive(
         }
     }
 
-    /// Members that an instance had better run on, such as those that hold its data. One that has no room is passed
-    /// over.
+    /// Members that an instance had better run on if they have capacity, such as those that hold its data.
     ///
     /// @param members a peer id, or `KEY=VALUE` for all that have this label
     /// @param weight 1 to 100, as the part of the data that they hold; the greatest that fits a member counts
@@ -232,8 +230,7 @@ public record Directive(
 
     /// Whether an instance stores data on its nodes. One that does runs only where its current data is.
     ///
-    /// @param homes the first owner of each replica's data, or the one that an operator chose. Set
-    /// when it is signed
+    /// @param homes the first owner of each replica's data, or the one that an operator chose; set when it is signed
     public record State(Kind kind, List<Home> homes) {
         /// Of a directive that does not say. The component decides.
         public static final State UNDECLARED = of(Kind.UNDECLARED);
@@ -281,8 +278,7 @@ public record Directive(
         }
     }
 
-    /// A change of versions in waves. There is no coordinator: every node sees what the others report, and
-    /// goes when it is its turn.
+    /// A change of versions in waves. There is no coordinator: each node reads the reports, and waits for its turn.
     ///
     /// @param from the versions that run until then, and again if it fails
     /// @param canaries how many nodes go first
