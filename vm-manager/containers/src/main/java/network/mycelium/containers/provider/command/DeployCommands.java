@@ -70,12 +70,12 @@ public final class DeployCommands implements CommandGroup {
     public DeployCommands(
             @Reference Engine engine,
             @Reference Deployments deployments,
-            @Reference DocumentAdmission admission,
             @Reference Tenants tenants,
             @Reference ContainerImages images,
             @Reference DocumentReader reader,
             @Reference SourceReader sources,
             @Reference SealedStatements sealed,
+            @Reference DocumentAdmission admission,
             @Reference Director director,
             @Reference Services services,
             @Reference NetworkIdentity identity) {
@@ -88,7 +88,8 @@ public final class DeployCommands implements CommandGroup {
         this.tables = new ServiceTables(director, directing, services, identity);
         this.sources = sources;
         this.stores = () -> new InlineValues(sealed, director, deployments);
-        this.projects = new ProjectCommands(engine, director, directing, admission, sources, stores, this::reached);
+        this.projects = new ProjectCommands(
+                new ProjectCheck(engine, director, directing, admission), directing, sources, stores, this::reached);
     }
 
     private Command declareDeploy() {

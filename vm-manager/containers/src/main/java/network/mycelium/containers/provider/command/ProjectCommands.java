@@ -1,35 +1,27 @@
 package network.mycelium.containers.provider.command;
 
-import network.mycelium.containers.provider.job.JobFailedException;
-import network.mycelium.containers.provider.deploy.DocumentAdmission;
-import java.util.function.BiFunction;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.component.Directive;
-import network.mycelium.component.Director;
 import network.mycelium.component.document.SourceReader;
 import network.mycelium.containers.DeploymentChange;
 import network.mycelium.containers.DeploymentRequest;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
-import network.mycelium.containers.images.model.ImageFault;
-import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.compose.InlineValues;
 import network.mycelium.containers.provider.compose.LocalFiles;
 import network.mycelium.containers.provider.compose.model.ComposeLoader;
-import network.mycelium.containers.provider.compose.model.Node;
 import network.mycelium.containers.provider.compose.model.Project;
 import network.mycelium.containers.provider.compose.translate.TranslatedService;
 import network.mycelium.containers.provider.compose.translate.Translator;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
-import network.mycelium.containers.provider.deploy.ImagePinning;
+import network.mycelium.containers.provider.job.JobFailedException;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.Shown;
@@ -38,10 +30,8 @@ import network.mycelium.node.command.Shown;
 ///
 /// @param reached describes a deployment, given whether the command has waited for it
 record ProjectCommands(
-        Engine engine,
-        Director director,
+        ProjectCheck check,
         DeploymentDirectives directing,
-        DocumentAdmission admission,
         SourceReader reader,
         Supplier<InlineValues> stores,
         BiFunction<Deployment, Boolean, Shown> reached) {
@@ -53,8 +43,8 @@ record ProjectCommands(
         Project project = new ComposeLoader(reader, new LocalFiles(), warnings::add)
                 .load(files.sources(), files.options(a.all("--profile")));
         List<TranslatedService> services = new Translator(new LocalFiles(), values, warnings::add).translate(project);
-        List<Document> documents = checked(a, project, services, warnings);
         List<String> orphans = orphans(a, project, warnings);
+        List<Document> documents = check.documents(a, project, services, orphans, warnings);
         if (a.has("--dry-run")) {
             return warnings.addTo(translation(project, documents));
         }
@@ -104,59 +94,13 @@ record ProjectCommands(
         }
     }
 
-    /// The documents with their images pinned. A dry run only warns of what the network or a registry refuses.
-    private List<Document> checked(
-            Arguments a, Project project, List<TranslatedService> services, DeployWarnings warnings) {
-        var pinning = new ImagePinning(engine, directing, !a.has("--dry-run"), warnings::add);
-        Map<String, Directive> present = directing.all();
-        List<String> faults = new ArrayList<>();
-        List<Document> documents = new ArrayList<>();
-        Map<String, Node> sources = new HashMap<>();
-        List<Deployment> admitted = new ArrayList<>();
-        List<Directive> planned = new ArrayList<>();
-        for (TranslatedService service : services) {
-            Document document = service.document();
-            String instance = document.deployment().instance();
-            if (present.containsKey(instance) && !isOf(project, present.get(instance)) && !a.has("--force")) {
-                faults.add(service.source()
-                        .about("%s exists and is not of this project; --force replaces it".formatted(instance)));
-            }
-            try {
-                Document pinned = pinning.pinned(directing.changed(admission.withDefaults(document.fields()), true), true);
-                admission.check(pinned.deployment(), admitted);
-                admitted.add(pinned.deployment());
-                document = service.withImage(pinned);
-                planned.add(directing.directive(pinned));
-                sources.put(planned.getLast().key(), service.source());
-            } catch (ImageFault e) {
-                faults.add(service.source().get("image").about(e.getMessage()));
-            } catch (IllegalArgumentException | IllegalStateException e) {
-                faults.add(service.source().about(e.getMessage()));
-            }
-            documents.add(document);
-        }
-        director.objections(planned, Set.of(), a.has("--force"))
-                .forEach((key, against) -> faults.add(sources.get(key).about(String.join(" ", against))));
-        if (a.has("--dry-run")) {
-            faults.forEach(warnings::add);
-        } else if (!faults.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", faults) + "\nNothing was deployed.");
-        }
-        return documents;
-    }
-
-    private static boolean isOf(Project project, Directive directive) {
-        Deployment deployment = DeploymentDirectives.document(directive).deployment();
-        return project.name().equals(deployment.labels().get(Translator.PROJECT_LABEL));
-    }
-
     private static String instance(Project project, String service) {
         return Deployment.instance(Translator.label(service), Translator.label(project.name()));
     }
 
     private List<String> deployed(Project project) {
         return directing.all().values().stream()
-                .filter(each -> isOf(project, each))
+                .filter(each -> ProjectCheck.isOf(project, each))
                 .map(Directive::instance)
                 .toList();
     }

@@ -33,9 +33,10 @@ import network.mycelium.node.command.Access;
 /// The secrets and configuration values that one command takes from files and variables. It stores them just before
 /// their deployment, and removes those that no deployment or rollback requires any more. For one thread.
 ///
-/// A name ends in random digits, not in a hash, which would let any member test guesses of a password.
+/// A name starts with the namespace, as those of a tenant must. It ends in random digits, not in a hash, which would
+/// let any member test guesses of a password.
 public final class InlineValues implements ValueNames {
-    private static final Pattern NAME = Pattern.compile("auto\\.[\\w.-]+\\.[0-9a-f]{8}(?=\")");
+    private static final Pattern NAME = Pattern.compile("(?<![\\w.-])[\\w.-]{1,49}\\.auto-[0-9a-f]{8}(?![\\w.-])");
     private static final Readers READERS = new Readers(Access.STANDARD, List.of(), Map.of());
 
     private record Value(Kind kind, String stem, String content) {}
@@ -55,12 +56,12 @@ public final class InlineValues implements ValueNames {
 
     /// Whether this class named a value.
     public static boolean isInline(String name) {
-        return NAME.matcher(name + '"').lookingAt();
+        return NAME.matcher(name).matches();
     }
 
     @Override
     public String name(Kind kind, String purpose, byte[] content) {
-        String stem = "auto.%.49s.".formatted(purpose.replaceAll("[^\\w.-]", "-"));
+        String stem = "%.49s.auto-".formatted(purpose.replaceAll("[^\\w.-]", "-"));
         return names.computeIfAbsent(
                 new Value(kind, stem, HexFormat.of().formatHex(content)),
                 value -> stored(kind)

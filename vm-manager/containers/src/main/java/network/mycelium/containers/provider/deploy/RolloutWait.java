@@ -40,6 +40,9 @@ public record RolloutWait(
             }
             throwIfBack(deployment, directive);
             long now = nanos.getAsLong();
+            if (now - begun > SETTLED && wanted > 0 && serving + completed(directive) >= wanted) {
+                return;
+            }
             String problems = String.join("; ", ReportedProblems.of(director, directive, director.nodes()));
             if (now - begun > SETTLED
                     // The nodes roll back a failed update, except that of stateful replicas.
@@ -87,6 +90,16 @@ public record RolloutWait(
                     "%s was rolled back, because the update failed: %s%nSee `container logs %s`."
                             .formatted(deployment.instance(), why, deployment.instance()));
         });
+    }
+
+    /// Replicas whose program has exited with 0 for good. They never serve.
+    private int completed(Directive directive) {
+        return director.nodes().stream()
+                .flatMap(node -> node.components().stream())
+                .filter(running -> running.component().equals(directive.key())
+                        && running.problem().equals(LocalDeployments.COMPLETED))
+                .mapToInt(Director.Running::replicas)
+                .sum();
     }
 
     private int placed(Directive directive) {

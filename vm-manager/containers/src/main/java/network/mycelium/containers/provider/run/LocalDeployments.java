@@ -48,6 +48,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class LocalDeployments implements InstanceHealth, LocalContainers {
     /// Begins the problem of a container whose program ends again and again.
     public static final String CRASH_LOOP = "the program keeps ending: ";
+    /// What a node reports of a program that exited with 0 and is not restarted.
+    public static final String COMPLETED = "completed";
 
     private static final Logger LOG = System.getLogger(LocalDeployments.class.getName());
     /// After a restart of the node's process, what the network still wants here is claimed within that time.

@@ -31,7 +31,7 @@ final class Verdict {
         }
         boolean ended = container.state() == Container.State.ENDED;
         if (container.exitCode() == 0 && isDone(running)) {
-            return new Health(State.HEALTHY, "completed", document);
+            return new Health(State.HEALTHY, LocalDeployments.COMPLETED, document);
         }
         // One that ended waits for its restart, which may help.
         boolean failing = container.state() == Container.State.RUNNING && container.condition() == Condition.UNHEALTHY;
@@ -41,13 +41,13 @@ final class Verdict {
         return new Health(failed ? State.FAILED : State.STARTING, problem, document);
     }
 
-    /// Whether it may take requests. Without a health check, a program that should always run must have run a moment.
+    /// Whether it may take requests. Without a health check, a program that is restarted must have run a moment.
     static boolean isReady(Running running) {
         Deployment deployment = running.deployment();
         boolean isUnchecked = deployment.health().isEmpty()
                 && !deployment.pod().probes().provesReadiness()
                 && deployment.machine().isEmpty()
-                && deployment.restart() == Restart.ALWAYS;
+                && deployment.restart() != Restart.NEVER;
         return running.container().condition() == Condition.HEALTHY
                 && running.bootProblem().isEmpty()
                 && (!isUnchecked || running.uptime().compareTo(STEADY) >= 0);

@@ -97,6 +97,14 @@ class RolloutWaitTest {
     }
 
     @Test
+    void a_replica_whose_program_has_completed_is_not_awaited() throws InterruptedException {
+        replicas.add(Replica.elsewhere("web-1", "B", 1));
+        running.add(new Running("containers/web", "", "ACTIVE", LocalDeployments.COMPLETED));
+        until(directing.directive(document), 300);
+        assertThat(told).containsExactly("1 of 2 replicas are ready. oak: completed");
+    }
+
+    @Test
     void it_ends_early_when_the_program_keeps_ending() {
         running.add(new Running("containers/web", "", "FAILED", LocalDeployments.CRASH_LOOP + "exit code 1"));
         assertThatThrownBy(() -> until(directing.directive(document), 300))

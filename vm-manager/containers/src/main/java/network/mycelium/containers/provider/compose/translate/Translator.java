@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Port;
+import network.mycelium.containers.core.PublishedPorts;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.compose.model.Node;
 import network.mycelium.containers.provider.compose.model.Project;
@@ -137,13 +137,10 @@ public record Translator(ProjectFiles files, ValueNames values, Consumer<String>
                             "this and %s would both be named %s"
                                     .formatted(earlier.source().path(), other.name()));
                 }
-                for (Port port : deployment.ports()) {
-                    if (other.ports().stream().anyMatch(port::conflictsWith)) {
-                        findings.refuse(
-                                source.get("ports"),
-                                "%s publishes the port %s too"
-                                        .formatted(earlier.source().path(), port.publication()));
-                    }
+                try {
+                    PublishedPorts.check(deployment, List.of(other));
+                } catch (IllegalArgumentException e) {
+                    findings.refuse(source.get("ports"), e.getMessage());
                 }
             }
         }

@@ -7,7 +7,7 @@ public interface ValueNames {
     /// The name under which a content is or will be stored. Other content gets another name, so that a changed value
     /// rolls out, and rolls back, with its deployment.
     ///
-    /// @param purpose any text; a part of the name
+    /// @param purpose the start of the name: the namespace, a dot, and any text
     String name(Kind kind, String purpose, byte[] content);
 
     /// Whether an operator has stored a value of this name.

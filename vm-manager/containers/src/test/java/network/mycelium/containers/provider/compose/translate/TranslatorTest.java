@@ -193,8 +193,9 @@ class TranslatorTest {
         var project = new TestProject("""
                 services:
                   a_b: {image: a, ports: ['80:80'], privileged: false, tty: true}
-                  a-b: {image: a, ports: ['80:81']}
+                  a-b: {image: a}
                   c: {build: .}
+                  d: {image: a, ports: ['80:80']}
                 """, "services:\n  a_b:\n    pid: host\n");
 
         assertThatThrownBy(project::translate)
@@ -204,7 +205,7 @@ class TranslatorTest {
                                 "/shop/2.yaml line 3, services.a_b.pid",
                                 "/shop/compose.yaml line 4, services.c.build",
                                 "/shop/compose.yaml line 3, services.a-b",
-                                "/shop/compose.yaml line 3, services.a-b.ports"));
+                                "/shop/compose.yaml line 5, services.d.ports"));
         assertThat(project.warnings)
                 .contains("/shop/compose.yaml line 2, services.a_b.tty: ignored: the container gets no terminal");
     }
