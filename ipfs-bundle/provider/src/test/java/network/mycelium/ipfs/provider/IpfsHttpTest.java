@@ -18,11 +18,20 @@ class IpfsHttpTest {
     Path folder;
 
     private static IpfsConfig config(String gateway, String api) {
+        return config(gateway, api, "");
+    }
+
+    private static IpfsConfig config(String gateway, String api, String tokenFile) {
         return Fakes.of(
                 IpfsConfig.class,
                 Map.of(
                         "gateway", a -> gateway,
+                        "gateway_domains", a -> new String[0],
+                        "gateway_dnslink", a -> new String[0],
+                        "dnslink_resolvers", a -> new String[0],
                         "api", a -> api,
+                        "api_token_file", a -> tokenFile,
+                        "api_origins", a -> new String[0],
                         "fetch_timeout_seconds", a -> 0,
                         "patience_seconds", a -> 1,
                         "refused", a -> new String[0]));
@@ -64,6 +73,11 @@ class IpfsHttpTest {
             var nonsense = new IpfsHttp(config("nonsense", "off"), node.ipfs, node.host, "test");
             nonsense.activate();
             assertThat(nonsense.look().problems().getFirst().problem()).contains("nonsense");
+
+            var locked = new IpfsHttp(config("off", "127.0.0.1:0", folder + "/missing"), node.ipfs, node.host, "test");
+            locked.activate();
+            assertThat(locked.access()).isEmpty();
+            assertThat(locked.look().problems().getFirst().problem()).contains("api.token.file");
         }
     }
 }

@@ -139,10 +139,10 @@ record AddCommand(Content content, MfsTarget files) {
         private final MfsTarget files;
         private final boolean silent;
         private final boolean progress;
-        private final boolean wraps;
         private final UploadTree tree;
         /// Files at the top that follow a directory. Clients take the last value as the last argument's.
         private final List<Map.Entry<String, Entry>> later = new ArrayList<>();
+        private boolean wraps;
         private boolean hasDirectory;
         private int roots;
 
@@ -187,9 +187,8 @@ record AddCommand(Content content, MfsTarget files) {
                 throw new HttpException(400, "a file cannot be called " + path);
             }
             if (part.type().startsWith("application/x-directory")) {
-                if (names.isEmpty()) {
-                    throw new HttpException(400, "a directory needs a name");
-                }
+                // A directory named `.` holds all that follows.
+                wraps |= names.isEmpty();
                 hasDirectory = true;
                 tree.directory(names, metadata(part));
                 return;

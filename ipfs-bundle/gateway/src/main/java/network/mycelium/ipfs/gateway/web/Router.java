@@ -81,8 +81,8 @@ record Router(SiteSettings sites, NameResolver domains) {
         try {
             return sites.resolves(host) && domains.resolve(host, timeout).isPresent();
         } catch (IOException e) {
-            // The path gateway does not depend on DNS.
-            if (PATH.matcher(path).matches()) {
+            // With `*`, the host may be the gateway's own name. A listed site never serves other content on its origin.
+            if (!sites.lists(host) && PATH.matcher(path).matches()) {
                 return false;
             }
             throw Gateway.unresolved(e);

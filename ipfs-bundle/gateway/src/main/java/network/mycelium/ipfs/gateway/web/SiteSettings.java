@@ -32,10 +32,12 @@ public record SiteSettings(List<String> domains, List<String> dnslink) {
     }
 
     boolean resolves(String domain) {
-        return DnsLink.isDomain(domain)
-                && dnslink.stream()
-                        .anyMatch(pattern -> pattern.startsWith("*")
-                                ? domain.endsWith(pattern.substring(1))
-                                : domain.equals(pattern));
+        return DnsLink.isDomain(domain) && (dnslink.contains("*") || lists(domain));
+    }
+
+    /// Whether a pattern other than `*` matches the domain.
+    boolean lists(String domain) {
+        return dnslink.stream()
+                .anyMatch(one -> one.startsWith("*.") ? domain.endsWith(one.substring(1)) : domain.equals(one));
     }
 }

@@ -173,6 +173,28 @@ class RpcTest {
     }
 
     @Test
+    void a_directory_named_dot_holds_the_files_that_follow() throws Exception {
+        String body = """
+                --b
+                Content-Disposition: form-data; filename="."
+                Content-Type: application/x-directory
+
+
+                --b
+                Content-Disposition: form-data; filename="./a"
+
+                one
+                --b--
+                """.replace("\n", "\r\n");
+        String added = ask("POST", "add", body, "Content-Type", "multipart/form-data; boundary=b")
+                .body();
+        assertThat(added.lines().toList().getLast())
+                .contains(content.directory(Map.of("a", content.file("one")))
+                        .cid()
+                        .toString());
+    }
+
+    @Test
     void an_error_in_the_first_bytes_has_a_status() throws Exception {
         Cid missing = Block.of(Multicodec.RAW, "missing".getBytes(UTF_8)).cid();
         Cid root = content.directory(Map.of("a", new Entry(missing, 7, 7))).cid();

@@ -204,7 +204,7 @@ class SitesTest {
         Response broken = get("broken.sites.test", "/");
         assertThat(broken.status()).isEqualTo(502);
         assertThat(broken.body()).contains("SERVFAIL");
-        assertThat(get("broken.sites.test", "/ipfs/" + site + "/").body()).isEqualTo("home");
+        assertThat(get("broken.sites.test", "/ipfs/" + site + "/").status()).isEqualTo(502);
     }
 
     @Test

@@ -21,6 +21,7 @@ import network.mycelium.ipfs.content.AddOptions;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.core.ipld.Ipld;
 import network.mycelium.ipfs.provider.Replicas;
 import network.mycelium.ipfs.provider.TestNode;
@@ -68,6 +69,14 @@ class IpfsCommandsTest {
 
     private String path(String name) {
         return folder.resolve(name).toString();
+    }
+
+    @Test
+    void a_directory_is_listed_although_an_entry_is_not_unixfs() throws Exception {
+        Cid value = node.ipfs.content().put(new Ipld.Int(1), Multicodec.DAG_CBOR, Optional.empty());
+        var directory = new DagPb(List.of(DagPb.Link.of(value, "value", 1)), Optional.of(new byte[] {8, 1}));
+        Cid root = node.ipfs.content().put(Block.of(Multicodec.DAG_PB, directory.encode()), Optional.empty());
+        assertThat(give(files, "ls", root.toString())).contains(value.toString(), "block", "value");
     }
 
     @Test
