@@ -19,7 +19,7 @@ public final class HostPlatform {
     private static final List<Map.Entry<String, String>> LEVELS = List.of(
             Map.entry("x86-64-v2", "cx16 lahf_lm pni ssse3 sse4_1 sse4_2 popcnt"),
             Map.entry("x86-64-v2-aes", "aes pclmulqdq"),
-            Map.entry("x86-64-v3", "avx avx2 bmi1 bmi2 f16c fma abm movbe xsave"),
+            Map.entry("x86-64-v3", "avx avx2 bmi1 bmi2 f16c fma abm movbe xsave xsaveopt"),
             Map.entry("x86-64-v4", "avx512f avx512bw avx512cd avx512dq avx512vl"));
 
     private final String text = cpu() + " " + System.getProperty("os.name") + " " + System.getProperty("os.version");

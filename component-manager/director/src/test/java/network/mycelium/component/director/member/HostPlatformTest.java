@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class HostPlatformTest {
     private static final String V2 = "flags\t: fpu cx16 lahf_lm pni ssse3 sse4_1 sse4_2 popcnt";
-    private static final String AVX2 = " avx avx2 bmi1 bmi2 f16c fma abm movbe xsave";
+    private static final String AVX2 = " avx avx2 bmi1 bmi2 f16c fma abm movbe xsave xsaveopt";
 
     @Test
     void a_level_requires_all_its_flags_and_those_of_lower_levels() {

@@ -16,7 +16,9 @@ public final class CpuModels {
 
     private static final String V2 = "qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt";
     private static final String AES = V2 + ",+aes,+pclmulqdq";
-    private static final String V3 = AES + ",+avx,+avx2,+bmi1,+bmi2,+f16c,+fma,+abm,+movbe,+xsave";
+    /// Without `xsaveopt`, Linux hangs under TCG when it enables XSAVE.
+    private static final String V3 = AES + ",+avx,+avx2,+bmi1,+bmi2,+f16c,+fma,+abm,+movbe,+xsave,+xsaveopt";
+
     private static final Map<String, String> LEVELS = Map.of(
             "x86-64-v1", "qemu64",
             "x86-64-v2", V2,
