@@ -33,6 +33,9 @@ public final class Pins {
     /// So many wait to be forgotten, about 100 bytes each; what is more is found by the next collection.
     private static final int MAX_FREE = 100_000;
 
+    /// Starts the name of an internal pin.
+    private static final String INTERNAL = "\0";
+
     private final BlockStore store;
     private final References references;
     /// Whether there may be counted nodes that nothing refers to: an operation was cut short, now or by the last stop.
@@ -53,6 +56,36 @@ public final class Pins {
     /// @throws IOException if a block cannot be had, is malformed or has an unknown codec, if there is no room,
     ///     or if a direct pin would replace a recursive one; nothing changes then
     public void add(Cid root, String name, boolean recursive, BlockSource source) throws IOException {
+        if (name.startsWith(INTERNAL) || references.pin(root).filter(Pins::isInternal).isPresent()) {
+            throw new IllegalArgumentException("The pin on %s or its name is reserved for the node.".formatted(root));
+        }
+        store(root, name, recursive, source);
+    }
+
+    /// Adds a recursive pin that the other methods neither show nor remove.
+    ///
+    /// @param owner the part of the node that needs it
+    public void addInternal(String owner, Cid root, BlockSource source) throws IOException {
+        store(root, INTERNAL + owner, true, source);
+    }
+
+    /// The roots of an owner's internal pins.
+    public List<Cid> internal(String owner) {
+        List<Cid> roots = new ArrayList<>();
+        references.forEachPin(pin -> !pin.name().equals(INTERNAL + owner) || roots.add(pin.root()));
+        return roots;
+    }
+
+    /// Removes an internal pin, if the root has one.
+    public void removeInternal(Cid root) {
+        remove(root, references.pin(root).filter(Pins::isInternal));
+    }
+
+    private static boolean isInternal(Pin pin) {
+        return pin.name().startsWith(INTERNAL);
+    }
+
+    private void store(Cid root, String name, boolean recursive, BlockSource source) throws IOException {
         if (name.length() > MAX_NAME) {
             throw new IllegalArgumentException(
                     "A pin name of %,d characters exceeds the limit of %d".formatted(name.length(), MAX_NAME));
@@ -97,7 +130,11 @@ public final class Pins {
     /// @return whether it was pinned
     /// @throws StorageException if it cannot be written: it is pinned then
     public boolean remove(Cid root) {
-        if (references.pin(root).isEmpty()) {
+        return remove(root, of(root));
+    }
+
+    private boolean remove(Cid root, Optional<Pin> pin) {
+        if (pin.isEmpty()) {
             return false;
         }
         Optional<List<Cid>> free;
@@ -176,14 +213,14 @@ public final class Pins {
     }
 
     public Optional<Pin> of(Cid root) {
-        return references.pin(root);
+        return references.pin(root).filter(pin -> !isInternal(pin));
     }
 
     /// Shows each pin until told to stop, without reading blocks. Pins that come or go meanwhile may be shown or not.
     ///
     /// @param visitor returns whether to continue
     public void forEach(Predicate<Pin> visitor) {
-        references.forEachPin(visitor);
+        references.forEachPin(pin -> isInternal(pin) || visitor.test(pin));
     }
 
     /// The recursive pins whose root has a codec with unknown links. An older version accepted them, and they keep
