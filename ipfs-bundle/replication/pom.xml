@@ -9,7 +9,8 @@
   <name>Mycelium :: ipfs :: replication</name>
   <description>On which nodes content lies, and how it comes back when one is lost.</description>
   <properties>
-    <incremental.inputs>../api/src/main/resources/mycelium/ipfs/v1/replicas.proto</incremental.inputs>
+    <incremental.inputs>../api/src/main/resources/mycelium/ipfs/v1/replicas.proto
+      ../api/src/main/resources/mycelium/ipfs/v1/names.proto</incremental.inputs>
   </properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
@@ -41,7 +42,10 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <sourceDirectories><sourceDirectory>${project.basedir}/../api/src/main/resources</sourceDirectory></sourceDirectories>
-          <includes><include>mycelium/ipfs/v1/replicas.proto</include></includes>
+          <includes>
+            <include>mycelium/ipfs/v1/replicas.proto</include>
+            <include>mycelium/ipfs/v1/names.proto</include>
+          </includes>
         </configuration>
       </plugin>
     </plugins>

@@ -55,6 +55,11 @@ public final class LocalReplicas {
                 .map(pin -> owner(pin).isPresent() ? Holding.HELD : Holding.PINNED);
     }
 
+    /// Whether a pin is a replica for another member, which replication may remove.
+    public static boolean isReplica(Pin pin) {
+        return owner(pin).isPresent();
+    }
+
     private static Optional<PeerId> owner(Pin pin) {
         if (!pin.name().startsWith(FOR)) {
             return Optional.empty();
