@@ -8,6 +8,9 @@
   <artifactId>ipfs</artifactId>
   <name>Mycelium :: ipfs :: provider</name>
   <description>Content-addressed storage that the network keeps, repairs and serves, and that IPFS tools understand. A component, loaded when wanted.</description>
+  <properties>
+    <jfuse.version>0.7.3</jfuse.version>
+  </properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
@@ -21,7 +24,11 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <!-- Embedded. -->
+    <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse-api</artifactId><version>${jfuse.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse-linux-amd64</artifactId><version>${jfuse.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse-linux-aarch64</artifactId><version>${jfuse.version}</version><optional>true</optional></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version></dependency>

@@ -67,6 +67,9 @@ class CertificateRightsIT {
                     ask(new ProtoWriter().text(5, "any").toBytes())),
             entry("/mycelium/ipfs/replicas/1.0.0 read the list of replicas", ask(message(2, new ProtoWriter()))),
             entry("/mycelium/ipfs/replicas/1.0.0 publish own pins", ask(message(3, new ProtoWriter()))),
+            entry(
+                    "/mycelium/ipfs/names/1.0.0 exchange IPNS records; read and change mutable files",
+                    ask(new byte[0], "standard access")),
             entry("/mycelium/ipfs/providers/1.0.0 find and announce blocks", tell()),
             entry("/ipfs/bitswap/1.2.0 hand over own blocks; only standard members are sent any", tell()),
             entry(

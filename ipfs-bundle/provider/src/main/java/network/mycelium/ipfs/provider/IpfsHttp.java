@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mycelium.ipfs.gateway.Extensions;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
+import network.mycelium.ipfs.gateway.dns.DnsLink;
 import network.mycelium.ipfs.gateway.rpc.RpcAccess;
 import network.mycelium.ipfs.gateway.web.GatewaySettings;
 import network.mycelium.ipfs.gateway.web.SiteSettings;
@@ -40,12 +42,19 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
     private final IpfsNode node;
     private final Host host;
     private final String agent;
+    private Extensions extensions = Extensions.NONE;
     private Optional<HttpAccess> access = Optional.empty();
     private Optional<String> problem = Optional.empty();
 
     @Activate
-    public IpfsHttp(BundleContext context, IpfsConfig config, @Reference IpfsNode node, @Reference Host host) {
+    public IpfsHttp(
+            BundleContext context,
+            IpfsConfig config,
+            @Reference IpfsNode node,
+            @Reference Host host,
+            @Reference MutableContent mutable) {
         this(config, node, host, "mycelium/" + context.getBundle().getVersion());
+        this.extensions = mutable.extensions();
     }
 
     IpfsHttp(IpfsConfig config, IpfsNode node, Host host, String agent) {
@@ -91,9 +100,10 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
     synchronized void activate() {
         try {
             HttpSettings settings = settings();
+            node.resolveDomainsBy(new DnsLink(settings.resolvers(), System::nanoTime));
             if (settings.gateway().isPresent() || settings.api().isPresent()) {
                 var served = new HttpAccess(
-                        settings, node.content(), node.store(), node.store().pins(), node.exchange(), host);
+                        settings, node.content(), node.store(), node.store().pins(), node.exchange(), host, extensions);
                 access = Optional.of(served);
                 served.gateway()
                         .ifPresent(at -> LOG.log(Level.INFO, "The IPFS gateway listens on http:/{0}/ipfs/", at));

@@ -13,6 +13,8 @@ import network.mycelium.ipfs.ContentStore;
 import network.mycelium.ipfs.content.AddOptions;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.content.ContentPath;
+import network.mycelium.ipfs.content.NameResolver;
+import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.content.Reading;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.store.BlockStore;
@@ -52,6 +54,8 @@ public final class IpfsNode implements ContentStore {
     private final Duration patience;
     private final Optional<String> quotaProblem;
     private final List<Consumer<Cid>> listeners = new CopyOnWriteArrayList<>();
+    private volatile NameResolver keys = NameResolver.NONE;
+    private volatile NameResolver domains = NameResolver.NONE;
 
     @Activate
     public IpfsNode(
@@ -151,6 +155,27 @@ public final class IpfsNode implements ContentStore {
         return patience;
     }
 
+    public Names names() {
+        return new Names(keys, domains);
+    }
+
+    /// Sets how `/ipns/KEY` is resolved.
+    public void resolveKeysBy(NameResolver resolver) {
+        keys = resolver;
+    }
+
+    /// Sets how `/ipns/DOMAIN` is resolved.
+    void resolveDomainsBy(NameResolver resolver) {
+        domains = resolver;
+    }
+
+    /// Reads a path, and resolves the name at its start if it has one.
+    ///
+    /// @throws IllegalArgumentException if it is invalid
+    public ContentPath path(String text) throws IOException {
+        return names().path(text, patience);
+    }
+
     // For other capabilities.
 
     @Override
@@ -163,9 +188,9 @@ public final class IpfsNode implements ContentStore {
         return content.open(parsed(path), patience);
     }
 
-    private static ContentPath parsed(String path) throws IOException {
+    private ContentPath parsed(String path) throws IOException {
         try {
-            return ContentPath.parse(path);
+            return path(path);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

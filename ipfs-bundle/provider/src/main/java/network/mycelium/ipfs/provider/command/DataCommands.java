@@ -91,7 +91,7 @@ public final class DataCommands implements CommandGroup {
                 .subcommand(Command.named("get", "Print a value as dag-json")
                         .argument("PATH", Words.CONTENT, Words.CONTENT_HELP)
                         .example("bafkqaaa")
-                        .runs(a -> get(Words.path(a))))
+                        .runs(a -> get(Words.path(a, node))))
                 .subcommand(Command.named("put", "Store a value")
                         .argument("FILE", PATH, "The value as dag-json")
                         .option("--codec CODEC", CODEC.orElse("dag-cbor"), "The codec to store it in")
@@ -229,7 +229,7 @@ public final class DataCommands implements CommandGroup {
     }
 
     private Object export(Arguments a, Path file, Progress progress) throws IOException {
-        ContentPath path = Words.path(a);
+        ContentPath path = Words.path(a, node);
         try (Reading reading = node.content().read(node.patience());
                 FileChannel channel = FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING)) {
             List<Cid> roots = List.of(reading.find(path));

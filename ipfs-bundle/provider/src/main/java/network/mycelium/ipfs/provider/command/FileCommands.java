@@ -35,6 +35,7 @@ import network.mycelium.ipfs.core.unixfs.Metadata;
 import network.mycelium.ipfs.core.unixfs.Profile;
 import network.mycelium.ipfs.exchange.Partner;
 import network.mycelium.ipfs.provider.IpfsNode;
+import network.mycelium.ipfs.provider.MutableContent;
 import network.mycelium.ipfs.provider.Replicas;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
@@ -68,6 +69,9 @@ public final class FileCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Replicas replicas;
 
+    @Reference
+    MutableContent mutable;
+
     @Activate
     public FileCommands(@Reference IpfsNode node) {
         this.node = node;
@@ -89,6 +93,9 @@ public final class FileCommands implements CommandGroup {
                                 .option("--only-hash", "Print the CIDs and store nothing")
                                 .option("--no-pin", "Do not pin; the next garbage collection removes the content")
                                 .option("--name NAME", "A name for the pin")
+                                .option(
+                                        "--to-files TARGET",
+                                        "Also link it into the mutable file system; end a directory with a slash")
                                 .option(
                                         "--profile PROFILE",
                                         keyword("unixfs-v1-2025", "unixfs-v0-2015")
@@ -153,6 +160,15 @@ public final class FileCommands implements CommandGroup {
             throw new UsageException("Options --class and --confirm require a network and a pin."
                     + " They cannot be combined with --no-pin or --only-hash.");
         }
+        String target = a.option("--to-files", "/");
+        if (a.has("--to-files")
+                && (options.onlyHash()
+                        || a.has("--wrap")
+                        || !target.startsWith("/")
+                        || (a.all("FILE").size() > 1 && !target.endsWith("/")))) {
+            throw new UsageException("Option --to-files requires an absolute path, which for several files ends with"
+                    + " a slash. It cannot be combined with --wrap or --only-hash.");
+        }
         List<Entry> roots = new ArrayList<>();
         Table table = Table.of("cid", "bytes", "file");
         try (Adding adding = node.content().add(options, progress)) {
@@ -166,6 +182,9 @@ public final class FileCommands implements CommandGroup {
                 } else {
                     adding.keep(entry);
                     roots.add(entry);
+                    if (a.has("--to-files")) {
+                        mutable.addToFiles(entry.cid(), target, String.valueOf(file.getFileName()));
+                    }
                 }
             }
             if (a.has("--wrap")) {
@@ -202,7 +221,7 @@ public final class FileCommands implements CommandGroup {
     }
 
     private Object get(Arguments a, Progress progress) throws IOException {
-        ContentPath path = Words.path(a);
+        ContentPath path = Words.path(a, node);
         String last =
                 path.names().isEmpty() ? path.root().toString() : path.names().getLast();
         String name = a.option("FILE", last + (a.has("--tar") ? ".tar" : ""));
@@ -234,7 +253,7 @@ public final class FileCommands implements CommandGroup {
     }
 
     private Object cat(Arguments a, PrintStream out) throws IOException {
-        ContentPath path = Words.path(a);
+        ContentPath path = Words.path(a, node);
         try (Reading reading = node.content().read(node.patience())) {
             Cid file = reading.find(path);
             if (!a.has("--json")) {
@@ -254,7 +273,7 @@ public final class FileCommands implements CommandGroup {
     private Object ls(Arguments a) throws IOException {
         Table table = Table.of("cid", "type", "bytes", "name");
         try (Reading reading = node.content().read(node.patience())) {
-            List<Item> items = reading.list(reading.find(Words.path(a)));
+            List<Item> items = reading.list(reading.find(Words.path(a, node)));
             reading.blocks().expect(items.stream().map(Item::cid).toList());
             for (Item item : items) {
                 Optional<Stat> stat = reading.statEntry(item.cid());

@@ -75,7 +75,7 @@ public final class KeepCommands implements CommandGroup {
                                                 + "{path, cid, type, bytes:integer, bytes with all below:integer, "
                                                 + "links:integer, mode:text?, modified:time?, pinned:flag}")
                                 .example("bafkqaaa")
-                                .runs(a -> a.has("PATH") ? stat(Words.path(a)) : stat()),
+                                .runs(a -> a.has("PATH") ? stat(Words.path(a, node)) : stat()),
                         Command.named("gc", "Remove all unpinned blocks").runs(_ -> collect()),
                         Command.named("scrub", "Verify all blocks, and repair corrupt ones from peers")
                                 .alias("verify")
@@ -114,7 +114,7 @@ public final class KeepCommands implements CommandGroup {
     }
 
     private Object pin(Arguments a, PrintStream out) throws IOException {
-        ContentPath path = Words.path(a);
+        ContentPath path = Words.path(a, node);
         var progress = new Progress(a, out);
         Cid cid;
         try (Reading reading = node.content().read(node.patience())) {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import network.mycelium.ipfs.content.ContentPath;
+import network.mycelium.ipfs.content.Names;
+import network.mycelium.ipfs.provider.IpfsNode;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.UsageException;
@@ -13,14 +15,15 @@ import network.mycelium.node.command.ValueType;
 
 /// The argument types and file checks that the `ipfs` commands share.
 final class Words {
-    static final ValueType CONTENT = parsedBy(ContentPath::parse);
+    static final ValueType CONTENT =
+            parsedBy((String text) -> Names.isNamed(text) ? text : ContentPath.parse(text).toString());
     static final ValueType CID = parsedBy((String text) -> cid(text));
-    static final String CONTENT_HELP = "A CID, or a path below one: CID/NAME or /ipfs/CID/NAME";
+    static final String CONTENT_HELP = "A CID, or a path below one: CID/NAME, /ipfs/CID/NAME or /ipns/KEY/NAME";
 
     private Words() {}
 
-    static ContentPath path(Arguments a) {
-        return a.get("PATH", ContentPath.class);
+    static ContentPath path(Arguments a, IpfsNode node) throws IOException {
+        return node.path(a.get("PATH", String.class));
     }
 
     static Cid cid(Arguments a) {

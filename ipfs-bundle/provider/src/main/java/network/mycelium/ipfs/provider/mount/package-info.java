@@ -1,0 +1,2 @@
+/// The read-only FUSE mount of IPFS content.
+package network.mycelium.ipfs.provider.mount;
