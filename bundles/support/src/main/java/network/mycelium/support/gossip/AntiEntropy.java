@@ -46,7 +46,19 @@ public final class AntiEntropy<P, U> {
     private final ToIntFunction<U> size;
     private final Sender<P, U> sender;
     /// A peer has an entry while its thread runs.
-    private final Map<P, Set<U>> queues = new HashMap<>();
+    private final Map<P, Queue> queues = new HashMap<>();
+
+    private final class Queue {
+        private final Set<U> updates = new LinkedHashSet<>();
+        private long total;
+
+        Queue add(Collection<U> more) {
+            for (U update : more) {
+                total += updates.add(update) ? size.applyAsInt(update) : 0;
+            }
+            return this;
+        }
+    }
 
     /// @param name of the records, for threads and messages
     /// @param size of an update, in the unit of the limits
@@ -59,12 +71,12 @@ public final class AntiEntropy<P, U> {
 
     /// Sends updates in the background. An update that is already queued for the peer is sent once.
     public synchronized void push(P peer, Collection<U> updates) {
-        Set<U> queue = queues.get(peer);
+        Queue queue = queues.get(peer);
         if (queue == null && !updates.isEmpty()) {
-            queues.put(peer, new LinkedHashSet<>(updates));
+            queues.put(peer, new Queue().add(updates));
             Thread.ofVirtual().name(name + " to " + peer).start(() -> drain(peer));
-        } else if (queue != null && queue.stream().mapToLong(size::applyAsInt).sum() < limits.queued()) {
-            queue.addAll(updates);
+        } else if (queue != null && queue.total < limits.queued()) {
+            queue.add(updates);
         }
     }
 
@@ -81,7 +93,7 @@ public final class AntiEntropy<P, U> {
     }
 
     private synchronized Set<U> take(P peer) {
-        Set<U> updates = queues.put(peer, new LinkedHashSet<>());
+        Set<U> updates = queues.put(peer, new Queue()).updates;
         if (updates.isEmpty()) {
             queues.remove(peer);
             notifyAll();
