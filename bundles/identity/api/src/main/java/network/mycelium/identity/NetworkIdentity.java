@@ -132,6 +132,12 @@ public interface NetworkIdentity {
 
     Optional<Member> member(PeerId peer);
 
+    /// Whether two running nodes have this key, as after a home was copied. This node finds that out within seconds if
+    /// it is connected to both.
+    default boolean isCloned(PeerId peer) {
+        return false;
+    }
+
     /// Guards a protocol: a handler calls this before it reads a request.
     ///
     /// @throws IOException if the peer is not a member in good standing with at least that access

@@ -216,6 +216,13 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     @Override
+    public boolean isCloned(PeerId peer) {
+        return current()
+                .filter(m -> m.status().clones().clones().containsKey(peer))
+                .isPresent();
+    }
+
+    @Override
     public Optional<Member> member(PeerId peer) {
         return current().flatMap(m -> m.member(peer));
     }

@@ -52,7 +52,7 @@ public interface GroupAdmin {
         }
     }
 
-    /// @param cloned whether two processes send messages under its name
+    /// @param cloned whether two running nodes have its key
     record MemberState(MemberProgress progress, boolean cloned) {}
 
     /// As the leader knows it if that answers, else as any member does.

@@ -50,7 +50,7 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
     @Activate
     public GroupCoordination(
             @Reference Host host, @Reference PrimaryGroup primary, @Reference NetworkIdentity identity) {
-        this(host, primary, new Server(primary, peer -> access(identity, host, peer)));
+        this(host, primary, new Server(primary, peer -> access(identity, host, peer), identity::isCloned));
     }
 
     /// @param server answers others, and this node where it is a member

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
@@ -73,6 +74,7 @@ final class Server implements ProtocolHandler, MetricSource {
 
     private final PrimaryGroup primary;
     private final Function<PeerId, Access> access;
+    private final Predicate<PeerId> cloned;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
     private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
             PROTOCOL,
@@ -82,9 +84,11 @@ final class Server implements ProtocolHandler, MetricSource {
     private final RequestServer<Request, Answer> handler;
 
     /// @param access what a peer's certificate allows; RESTRICTED if it has none
-    Server(PrimaryGroup primary, Function<PeerId, Access> access) {
+    /// @param cloned whether two running nodes have a peer's key
+    Server(PrimaryGroup primary, Function<PeerId, Access> access, Predicate<PeerId> cloned) {
         this.primary = primary;
         this.access = access;
+        this.cloned = cloned;
         this.handler = rpc.server(this::answer)
                 .limitBuffers(MAX_BUFFERED, answer -> (int) Math.min(Excerpt.size(answer), MAX_BUFFERED))
                 .limitRequests(
@@ -266,9 +270,9 @@ final class Server implements ProtocolHandler, MetricSource {
 
     // Reading.
 
-    private static Answer state(Group group) throws InterruptedException, TimeoutException {
+    private Answer state(Group group) throws InterruptedException, TimeoutException {
         List<MemberState> members = result(group.progress()).stream()
-                .map(progress -> new MemberState(progress, group.isCloned(progress.member())))
+                .map(progress -> new MemberState(progress, cloned.test(Peers.peer(progress.member()))))
                 .toList();
         return result(group.readLocal(store -> {
             Raft.Status status = group.status();

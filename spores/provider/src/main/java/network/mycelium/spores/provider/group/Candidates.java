@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.core.store.Store;
@@ -18,7 +17,7 @@ import network.mycelium.spores.provider.surroundings.ClusterView.Neighbour;
 
 /// The nodes that the leader may choose as voters. One thread at a time.
 final class Candidates {
-    /// A node that was found cloned is not chosen for so long: outside of the group its copy cannot be seen.
+    /// A node that was found cloned is not chosen for so long, because its copy may only be out of reach.
     private static final long QUARANTINE_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
     private final ClusterView network;
@@ -41,7 +40,7 @@ final class Candidates {
     ///
     /// @param own this node's name in the group, which it need not tell itself
     /// @param removed see [#removed]
-    List<Membership.Node> of(String group, String own, Set<String> removed, Predicate<String> isCloned, long now) {
+    List<Membership.Node> of(String group, String own, Set<String> removed, long now) {
         cloned.values().removeIf(since -> now - since > QUARANTINE_MILLIS);
         List<Membership.Node> candidates = new ArrayList<>();
         for (Neighbour one : network.neighbours()) {
@@ -50,7 +49,7 @@ final class Candidates {
                     : one.report()
                             .filter(report -> report.group().equals(group))
                             .map(report -> one.peer() + "#" + report.mark());
-            if (name.filter(isCloned).isPresent()) {
+            if (network.isCloned(one.peer())) {
                 cloned.put(one.peer(), now);
             }
             if (!removed.contains(one.peer()) && (!cloned.containsKey(one.peer()) || name.equals(Optional.of(own)))) {

@@ -220,7 +220,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
                     now,
                     configuration,
                     own.name(),
-                    candidates.of(own.journal().group(), own.name(), removed, own.group()::isCloned, now),
+                    candidates.of(own.journal().group(), own.name(), removed, now),
                     name -> !network.belongs(Peers.node(name)) || removed.contains(Peers.node(name)));
             if (step.isEmpty()) {
                 return false;

@@ -228,11 +228,6 @@ public final class Group implements Raft.Output, AutoCloseable {
         return readLocal(store -> raft.progress(now()));
     }
 
-    /// Whether two processes send messages under this member's name.
-    public boolean isCloned(String member) {
-        return peers.clones.isCloned(member, now());
-    }
-
     /// The last entry that this node has, committed or not. Of those that are left without a majority, who has
     /// the latest one lost least; of two members, nothing that was acknowledged.
     public Position last() {

@@ -13,7 +13,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -48,8 +47,6 @@ public final class Peers implements AutoCloseable {
     private final Consumer<String> lost;
     private final Map<String, Outbox> outboxes = new ConcurrentHashMap<>();
     private final AutoCloseable offer;
-    private final AtomicLong streams = new AtomicLong();
-    final CloneDetector clones = new CloneDetector();
     private volatile boolean closed;
 
     /// @param admitted whose messages are read
@@ -103,18 +100,15 @@ public final class Peers implements AutoCloseable {
         if (!peer(from).equals(stream.peer())) {
             throw new IOException(stream.peer() + " claims to be " + from);
         }
-        long number = streams.incrementAndGet();
         try {
             for (byte[] message = Delimited.readOrEnd(in, MAX_MESSAGE);
                     message != null && !closed;
                     message = Delimited.readOrEnd(in, MAX_MESSAGE)) {
-                clones.received(from, number, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
                 received.accept(from, MessageCodec.decode(message));
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(from + " sent an invalid message: " + e.getMessage(), e);
         } finally {
-            clones.closed(from, number);
             lost.accept(from);
         }
     }

@@ -40,6 +40,9 @@ public interface ClusterView {
     /// Whether a node belongs to the network and may take part.
     boolean belongs(String peer);
 
+    /// Whether two running nodes have this peer id.
+    boolean isCloned(String peer);
+
     /// What people call a node, by its peer id.
     String name(String peer);
 }

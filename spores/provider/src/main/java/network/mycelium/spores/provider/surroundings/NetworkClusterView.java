@@ -136,6 +136,11 @@ public record NetworkClusterView(
     }
 
     @Override
+    public boolean isCloned(String peer) {
+        return member(peer).map(Member::peer).filter(identity::isCloned).isPresent();
+    }
+
+    @Override
     public String name(String peer) {
         return member(peer).map(Member::name).orElse(peer);
     }

@@ -54,7 +54,7 @@ class GroupCoordinationTest {
 
     /// On a node that need not be a member. Its requests are answered by all members.
     private Coordination on(int node) {
-        var server = new Server(group.seenBy(node), peer -> Access.STANDARD);
+        var server = new Server(group.seenBy(node), peer -> Access.STANDARD, _ -> false);
         return new GroupCoordination(group.host(node), group.seenBy(node), server).within(LONG);
     }
 

@@ -66,14 +66,17 @@ class ServerTest {
     void start() throws Exception {
         group = new TestGroup(folder, 1);
         group.leader();
-        var server = new Server(group.seenBy(1), peer -> {
-            for (int node : new int[] {RESTRICTED, READER, MEMBER, OTHER, OPERATOR}) {
-                if (peer.equals(TestGroup.id(node))) {
-                    return Access.values()[node % 10];
-                }
-            }
-            return Access.RESTRICTED;
-        });
+        var server = new Server(
+                group.seenBy(1),
+                peer -> {
+                    for (int node : new int[] {RESTRICTED, READER, MEMBER, OTHER, OPERATOR}) {
+                        if (peer.equals(TestGroup.id(node))) {
+                            return Access.values()[node % 10];
+                        }
+                    }
+                    return Access.RESTRICTED;
+                },
+                _ -> false);
         group.host(1).handle(Server.PROTOCOL, server);
     }
 
@@ -159,7 +162,7 @@ class ServerTest {
 
     @Test
     void a_node_that_has_no_part_in_the_group_says_so() throws Exception {
-        var outside = new Server(group.seenBy(READER), peer -> Access.FULL);
+        var outside = new Server(group.seenBy(READER), peer -> Access.FULL, _ -> false);
         assertThat(outside.answer(TestGroup.id(1), new Inspect(true)))
                 .isInstanceOfSatisfying(
                         Elsewhere.class,

@@ -14,12 +14,12 @@ public final class TestClients {
     /// The service on a node, which need not be a member. All nodes are operators'.
     public static GroupCoordination on(TestGroup group, int node) {
         return new GroupCoordination(
-                group.host(node), group.seenBy(node), new Server(group.seenBy(node), peer -> Access.FULL));
+                group.host(node), group.seenBy(node), new Server(group.seenBy(node), peer -> Access.FULL, _ -> false));
     }
 
     /// The service on any host. All nodes are operators'.
     public static GroupCoordination on(Host host, PrimaryGroup group) {
-        return new GroupCoordination(host, group, new Server(group, peer -> Access.FULL));
+        return new GroupCoordination(host, group, new Server(group, peer -> Access.FULL, _ -> false));
     }
 
     /// On all members, and on a node that is none; with a time-out that suits a busy machine.

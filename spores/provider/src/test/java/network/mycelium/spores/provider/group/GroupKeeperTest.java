@@ -240,6 +240,19 @@ class GroupKeeperTest {
                         assertThat(nodes.leader().keeper.members()).hasSize(3).doesNotContain(out.id));
     }
 
+    @Test
+    void a_spare_node_replaces_a_cloned_voter() {
+        grow(4);
+        Node twice = nodes.all.stream()
+                .filter(node -> node.keeper.here().isPresent() && !node.leads())
+                .findFirst()
+                .orElseThrow();
+        nodes.cloned.put(twice.id.toString(), true);
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(nodes.leader().keeper.members()).hasSize(3).doesNotContain(twice.id));
+    }
+
     private static void delete(Path directory) throws Exception {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.toList().reversed()) {

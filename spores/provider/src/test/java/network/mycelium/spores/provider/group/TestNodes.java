@@ -189,6 +189,11 @@ final class TestNodes implements AutoCloseable {
         }
 
         @Override
+        public boolean isCloned(String peer) {
+            return cloned.containsKey(peer);
+        }
+
+        @Override
         public String name(String peer) {
             return all.stream()
                     .filter(node -> node.id.toString().equals(peer))
@@ -198,6 +203,7 @@ final class TestNodes implements AutoCloseable {
         }
     }
 
+    final ConcurrentHashMap<String, Boolean> cloned = new ConcurrentHashMap<>();
     final ConcurrentHashMap<String, Boolean> expelled = new ConcurrentHashMap<>();
 
     Node add() {
