@@ -142,13 +142,23 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
         return "indexes";
     }
 
-    /// Reports web indexes that have ended or end soon. It reads no source, so that a slow one cannot delay it.
+    /// Reports sources without an index, and web indexes that have ended or end soon. It reads no source, so that a
+    /// slow one cannot delay it.
     @Override
     public Finding look() {
         List<Problem> problems = new ArrayList<>();
         List<TrustedSource> all = sources.all();
+        var summary = new StringBuilder(all.size() + " trusted");
         for (TrustedSource source : all) {
-            Instant end = held.getOrDefault(source.location(), Held.none("")).expires();
+            Held here = held.getOrDefault(source.location(), Held.none(""));
+            if (!here.problem().isEmpty() && here.index() == null) {
+                problems.add(new Problem(
+                        "nothing can be loaded from %s: %s".formatted(source.location(), here.problem()),
+                        "repair the source and run `repo refresh`, or drop it with `repo remove`"));
+            } else if (!here.problem().isEmpty()) {
+                summary.append("; using a cached index of %s: %s".formatted(source.location(), here.problem()));
+            }
+            Instant end = here.expires();
             if (!source.isFile() && !clock.instant().plus(NOTICE).isBefore(end)) {
                 problems.add(new Problem(
                         "the index at %s %s at %s; from then on nothing new is loaded from it"
@@ -157,7 +167,7 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
                                 + " `repo remove` drops a source that is no longer needed"));
             }
         }
-        return new Finding(all.size() + " trusted", problems);
+        return new Finding(summary.toString(), problems);
     }
 
     @Override

@@ -178,6 +178,19 @@ class IndexRegistryTest {
                         source -> assertThat(source.problem()).contains("is no signature"),
                         source -> assertThat(source.problem()).isEmpty());
         assertThat(names(registry)).as("the last good one stays").containsExactly("a", "b");
+        assertThat(registry.look().problems()).isEmpty();
+        assertThat(registry.look().detail()).contains("using a cached index of " + web("r"));
+
+        try (var copies = Files.list(temp.resolve("home/cache/indexes"))) {
+            for (Path copy : copies.toList()) {
+                Files.delete(copy);
+            }
+        }
+        IndexRegistry restarted = registry();
+        assertThat(names(restarted)).containsExactly("b");
+        assertThat(restarted.look().problems())
+                .singleElement()
+                .matches(one -> one.problem().startsWith("nothing can be loaded from " + web("r")));
     }
 
     @Test
