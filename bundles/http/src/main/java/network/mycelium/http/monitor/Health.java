@@ -31,7 +31,7 @@ public final class Health {
     private Finding last;
     private long at;
 
-    /// @param problems each with its check, what is wrong, and what to do; empty although the node is not well if the
+    /// @param problems each with its check, what is wrong, and what to do; empty although the node is unhealthy if the
     ///     question was not answered
     record Finding(boolean well, List<Map<String, ?>> problems) {}
 

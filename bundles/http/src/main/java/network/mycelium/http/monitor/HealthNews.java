@@ -25,7 +25,7 @@ final class HealthNews implements AutoCloseable {
         this.loop = ControlLoop.every("http health", period, this::look).start();
     }
 
-    /// The first finding is told, too, if the node is not well.
+    /// The first finding is told, too, if the node is unhealthy.
     void look() {
         if (!wanted.getAsBoolean()) {
             return;

@@ -57,9 +57,9 @@ public final class HealthCommands implements CommandGroup {
         }
         if (arguments.has("--json")) {
             out.println(table.json());
-            throw new IllegalStateException("The node is not well.");
+            throw new IllegalStateException("The node is unhealthy.");
         }
-        throw new IllegalStateException("The node is not well.\n" + String.join("\n", problems));
+        throw new IllegalStateException("The node is unhealthy.\n" + String.join("\n", problems));
     }
 
     private static Table shortened(List<Result> results) {

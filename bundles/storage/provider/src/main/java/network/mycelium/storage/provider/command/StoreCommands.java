@@ -122,7 +122,7 @@ public final class StoreCommands implements CommandGroup {
             throw new IllegalStateException(
                     "%s of %s is damaged:\n%s".formatted(store, bundle, String.join("\n", damaged)));
         }
-        return "All of %s is well.".formatted(store);
+        return "No damage was found in %s.".formatted(store);
     }
 
     private Object compact(String bundle, String store) {

@@ -43,7 +43,7 @@ class StoreCommandsTest {
     @Test
     void what_a_scrub_finds_damaged_fails_the_command() {
         admin.put("scrub", a -> List.of());
-        assertThat(shell.run("storage", "scrub", "votes", "log").out()).contains("is well");
+        assertThat(shell.run("storage", "scrub", "votes", "log").out()).contains("No damage");
         admin.put("scrub", a -> List.of("record 7 is damaged"));
         assertThat(shell.run("storage", "scrub", "votes", "log"))
                 .matches(answer -> answer.exit() == 1 && answer.err().contains("record 7 is damaged"));
