@@ -12,14 +12,13 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.presence.SwimPresence;
 import network.mycelium.identity.provider.statements.StatementCompaction;
-import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.PeerId;
 
 /// Combines what the documents say of the members with what the members report themselves. Thread-safe.
 record MemberRoster(NetworkDocuments documents, SwimPresence presence, PeerId self)
         implements StatementCompaction.Peers {
     List<MemberStatus> statuses() {
-        return documents.view(MemberView::statuses).stream()
+        return documents.statuses().stream()
                 .map(one ->
                         !one.member().revoked() && presence.hasLeft(one.member().peer())
                                 ? new MemberStatus(one.member(), State.LEFT)

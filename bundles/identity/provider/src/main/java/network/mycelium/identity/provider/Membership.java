@@ -53,7 +53,6 @@ import network.mycelium.identity.provider.statements.SigningPolicy;
 import network.mycelium.identity.provider.statements.StatementSigner;
 import network.mycelium.identity.provider.upgrade.Succession;
 import network.mycelium.identity.provider.view.CharterView;
-import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
@@ -150,7 +149,7 @@ final class Membership implements AutoCloseable {
                 this::member,
                 roster::alive,
                 directory.resolve("sealed-keys"));
-        this.sealed = new SealedDocuments(statements, contentKeys, this::certified, self);
+        this.sealed = new SealedDocuments(statements, contentKeys, documents::certified, self);
         this.administration =
                 new MemberAdministration(documents, certificates, rotation, signing, contentKeys, audit, self, clock);
         this.clones = new CloneDetector(host, envelopes);
@@ -232,14 +231,9 @@ final class Membership implements AutoCloseable {
         }
     }
 
-    /// Includes the members that have left.
-    private List<Member> certified() {
-        return documents.view(MemberView::all);
-    }
-
     /// Of those who belong to the network now.
     private List<PeerId> keys() {
-        return certified().stream()
+        return documents.certified().stream()
                 .filter(member -> !member.revoked())
                 .map(Member::peer)
                 .toList();
@@ -332,7 +326,7 @@ final class Membership implements AutoCloseable {
     }
 
     Optional<Member> member(PeerId peer) {
-        return documents.view(view -> view.member(peer));
+        return documents.member(peer);
     }
 
     boolean isMember() {

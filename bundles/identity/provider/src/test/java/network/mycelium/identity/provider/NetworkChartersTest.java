@@ -1,5 +1,6 @@
 package network.mycelium.identity.provider;
 
+import network.mycelium.identity.Member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +14,7 @@ import network.mycelium.identity.Charters.Keep;
 import network.mycelium.identity.Charters.Proposal;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Statement;
+import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.node.command.Access;
@@ -150,6 +152,25 @@ class NetworkChartersTest extends TestNodes {
         bob.restart();
         assertThat(bob.statements.find("directive", "greeter")).isPresent();
         assertThat(bob.identity.members()).hasSize(2);
+    }
+
+    @Test
+    void members_stay_while_the_list_of_a_new_charter_is_on_its_way() throws Exception {
+        TestNode founder = founder();
+        TestNode bob = joined(founder, "bob", Access.STANDARD);
+        List<Member> before = founder.identity.members();
+        bob.close();
+        String hash = founder.charters.propose(new Change.Close(), code(0)).charter().hash();
+        List<Item> items = ExportedDocuments.items(founder.charters.export(hash));
+        assertThat(items).hasSize(2);
+        founder.close();
+        nodes.remove(founder);
+
+        bob.restart();
+        bob.charters.take(ExportedDocuments.file(List.of(items.getFirst().toBytes())));
+        assertThat(bob.charters.present().hash()).isEqualTo(hash);
+        assertThat(bob.identity.members()).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(bob.identity.member(bob.swarm.id())).isPresent();
     }
 
     @Test

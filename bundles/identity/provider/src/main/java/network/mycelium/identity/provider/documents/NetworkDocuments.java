@@ -1,5 +1,7 @@
 package network.mycelium.identity.provider.documents;
 
+import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberStatus;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -54,10 +56,11 @@ public final class NetworkDocuments {
     private final InstantSource clock;
     private final DocumentArchive archive;
     private final NetworkState state;
-    /// Guarded by this, as are the files, `shown`, `credentials` and `viewClock`.
+    /// Guarded by this, as are the files, `shown`, `members`, `credentials` and `viewClock`.
     private final DocumentStore store;
 
     private final ShownStatements shown;
+    private final ShownMembers members = new ShownMembers();
     private final MemberCredentials credentials;
     private final ViewClock viewClock;
     private final List<Alarm> raised = new ArrayList<>();
@@ -119,6 +122,23 @@ public final class NetworkDocuments {
     /// Reads what is shown now.
     public synchronized <T> T view(Function<MemberView, T> question) {
         return question.apply(new MemberView(store.holding(), now()));
+    }
+
+    /// All members, expired ones too; see [ShownMembers].
+    public synchronized List<MemberStatus> statuses() {
+        return members.of(view(MemberView::statuses), shown.isWaiting());
+    }
+
+    /// All members, revoked ones too, without those whose certificates expired.
+    public List<Member> certified() {
+        return MemberView.unexpired(statuses());
+    }
+
+    /// The member that has or had this key.
+    public synchronized Optional<Member> member(PeerId peer) {
+        return shown.isWaiting()
+                ? certified().stream().filter(one -> one.keys().anyMatch(peer::equals)).findFirst()
+                : view(view -> view.member(peer));
     }
 
     /// Reads or uses the store itself; nothing is kept of what the question changes there.

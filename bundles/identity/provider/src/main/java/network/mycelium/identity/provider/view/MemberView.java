@@ -39,9 +39,9 @@ public final class MemberView {
         this.now = now;
     }
 
-    /// All, revoked ones too, without those whose certificates expired.
-    public List<Member> all() {
-        return statuses().stream()
+    /// The members, revoked ones too, without those whose certificates expired.
+    public static List<Member> unexpired(List<MemberStatus> statuses) {
+        return statuses.stream()
                 .filter(status -> status.state() != State.EXPIRED)
                 .map(MemberStatus::member)
                 .toList();
@@ -78,7 +78,7 @@ public final class MemberView {
     }
 
     private Optional<Member> former(PeerId peer) {
-        return all().stream().filter(m -> m.keys().anyMatch(peer::equals)).findFirst();
+        return unexpired(statuses()).stream().filter(m -> m.keys().anyMatch(peer::equals)).findFirst();
     }
 
     private static Optional<Key> key(PeerId peer) {
