@@ -49,6 +49,12 @@ public final class Assembler {
         try (Stream<Path> jars = Files.list(stage.resolve("bundles"))) {
             bundles = jars.sorted().toList();
         }
+        for (Path bundle : bundles) {
+            // Not http: monitoring must also start on a full disk, where nothing can be extracted.
+            if (bundle.getFileName().toString().matches("(repository\\.maven|shell\\.ssh)-[0-9].*")) {
+                LibraryPacker.pack(bundle);
+            }
+        }
         Path repository = dist.resolve("repository");
         // The manifest of the core says which index is the right one; a clock has no say in it.
         publisher.publish(repository, key, bundles, Instant.MAX);

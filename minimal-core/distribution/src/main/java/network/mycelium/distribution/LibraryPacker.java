@@ -1,0 +1,75 @@
+package network.mycelium.distribution;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/// Moves the library classes of a bundle into one embedded jar. They are then compressed together, which saves a third
+/// of their size. The framework extracts that jar when it loads the bundle. The same input gives the same bytes.
+final class LibraryPacker {
+    private static final String LIBRARIES = "libraries.jar";
+    private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    private LibraryPacker() {}
+
+    static void pack(Path bundle) throws IOException {
+        var packed = new ByteArrayOutputStream();
+        try (var jar = new JarFile(bundle.toFile());
+                var out = new ZipOutputStream(packed)) {
+            if (jar.getEntry(LIBRARIES) != null) {
+                return;
+            }
+            var manifest = new Manifest(jar.getManifest());
+            manifest.getMainAttributes().putValue("Bundle-ClassPath", ".," + LIBRARIES);
+            out.putNextEntry(entry(JarFile.MANIFEST_NAME));
+            manifest.write(out);
+            List<? extends ZipEntry> entries = jar.stream()
+                    .filter(entry -> !entry.getName().equals(JarFile.MANIFEST_NAME))
+                    .toList();
+            var libraries = new ByteArrayOutputStream();
+            try (var inner = new ZipOutputStream(libraries)) {
+                for (ZipEntry entry : entries) {
+                    byte[] content = jar.getInputStream(entry).readAllBytes();
+                    if (isLibraryClass(entry.getName())) {
+                        inner.putNextEntry(uncompressed(entry.getName(), content));
+                        inner.write(content);
+                    } else {
+                        out.putNextEntry(entry(entry.getName()));
+                        out.write(content);
+                    }
+                }
+            }
+            out.putNextEntry(entry(LIBRARIES));
+            libraries.writeTo(out);
+        }
+        Files.write(bundle, packed.toByteArray());
+    }
+
+    private static boolean isLibraryClass(String name) {
+        return name.endsWith(".class") && !name.startsWith("network/mycelium/") && !name.startsWith("META-INF/");
+    }
+
+    private static ZipEntry entry(String name) {
+        var entry = new ZipEntry(name);
+        entry.setTimeLocal(TIME);
+        return entry;
+    }
+
+    private static ZipEntry uncompressed(String name, byte[] content) {
+        var checksum = new CRC32();
+        checksum.update(content);
+        ZipEntry entry = entry(name);
+        entry.setMethod(ZipEntry.STORED);
+        entry.setSize(content.length);
+        entry.setCrc(checksum.getValue());
+        return entry;
+    }
+}
