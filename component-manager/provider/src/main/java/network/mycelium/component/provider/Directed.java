@@ -45,6 +45,8 @@ final class Directed implements DirectedComponents, AutoCloseable {
     private final HeldTerms terms;
     /// There while this node belongs to a network.
     private final Path genesis;
+    /// Each deployment checks settings of the same component, and planning and parsing would delay its start.
+    private volatile Described lastDescribed;
 
     Directed(
             BundleContext context,
@@ -138,9 +140,19 @@ final class Directed implements DirectedComponents, AutoCloseable {
 
     @Override
     public Map<String, String> qualified(String spec, Map<String, String> settings) throws ComponentException {
+        Described last = lastDescribed;
+        if (last != null && last.spec().equals(spec) && last.set().equals(changes.set())) {
+            try {
+                return last.qualified(settings);
+            } catch (IllegalArgumentException e) {
+                LOG.log(Level.DEBUG, "Reading the descriptions again, because a service may have added one", e);
+            }
+        }
         Draft draft;
+        NodeSet set;
         changes.lock().lock();
         try {
+            set = changes.set();
             draft = changes.draft(new Change(Change.Kind.LOAD, spec, "", false));
         } finally {
             changes.lock().unlock();
@@ -161,7 +173,16 @@ final class Directed implements DirectedComponents, AutoCloseable {
             throw new ComponentException(
                     Kind.UNAVAILABLE, "The bundles of %s cannot be read: %s".formatted(spec, e), e);
         }
-        return described.qualified(settings);
+        var result = new Described(spec, set, described);
+        lastDescribed = draft.install().isEmpty() ? result : null;
+        return result.qualified(settings);
+    }
+
+    /// The settings that a loaded component describes, while the node has this set of components.
+    private record Described(String spec, NodeSet set, DescribedSettings settings) {
+        synchronized Map<String, String> qualified(Map<String, String> values) {
+            return settings.qualified(values);
+        }
     }
 
     private void addCached(String digest, DescribedSettings described) throws IOException {

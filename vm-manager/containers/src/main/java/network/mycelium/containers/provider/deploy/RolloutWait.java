@@ -23,6 +23,9 @@ public record RolloutWait(
         Consumer<String> progress,
         LongSupplier nanos) {
     private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(50);
+    /// Until then only the replicas are polled, because reading all reports would take CPU time from their start.
+    private static final long FAST_START = TimeUnit.MILLISECONDS.toNanos(900);
+
     private static final long TELL = TimeUnit.SECONDS.toNanos(2);
     /// By then reports are about the new directive, and a missing node is no passing state.
     private static final long SETTLED = TimeUnit.SECONDS.toNanos(10);
@@ -38,22 +41,26 @@ public record RolloutWait(
             if (serving >= wanted && wanted > 0) {
                 return;
             }
-            throwIfBack(deployment, directive);
             long now = nanos.getAsLong();
+            if (now - begun < FAST_START && seconds > 0) {
+                pause(LOOK / 10);
+                continue;
+            }
+            throwIfBack(deployment, directive);
             if (now - begun > SETTLED && wanted > 0 && serving + completed(directive) >= wanted) {
                 return;
             }
             String problems = String.join("; ", ReportedProblems.of(director, directive, director.nodes()));
             if (now - begun > SETTLED
                     // The nodes roll back a failed update, except that of stateful replicas.
-                    && (directive.rollout().isEmpty() || deployment.replication().stateful())
+                    && (directive.rollout().isEmpty()
+                            || deployment.replication().stateful())
                     && problems.contains(LocalDeployments.CRASH_LOOP)) {
                 throw new IllegalStateException(
                         "%s is in a crash loop. %s%nThe node keeps restarting it. See `container logs %s`."
                                 .formatted(deployment.instance(), problems, deployment.instance()));
             }
-            if (director.shortfall(directive).isEmpty()
-                    || serving < Math.min(wanted, placed(directive))) {
+            if (director.shortfall(directive).isEmpty() || serving < Math.min(wanted, placed(directive))) {
                 placed = now;
             } else if (now - placed > SETTLED) {
                 throw new IllegalStateException(
@@ -68,11 +75,14 @@ public record RolloutWait(
             if (now - begun > TELL) {
                 said = tell(said, "%d of %d replicas are ready. %s".formatted(serving, wanted, problems));
             }
-            // A fast start is noticed soon, and a slow one is not polled often.
-            LockSupport.parkNanos(Math.clamp((now - begun) / 32, LOOK / 10, LOOK));
-            if (Thread.interrupted()) {
-                throw new InterruptedException("The wait was interrupted. The rollout continues.");
-            }
+            pause(LOOK);
+        }
+    }
+
+    private static void pause(long nanos) throws InterruptedException {
+        LockSupport.parkNanos(nanos);
+        if (Thread.interrupted()) {
+            throw new InterruptedException("The wait was interrupted. The rollout continues.");
         }
     }
 
@@ -103,7 +113,9 @@ public record RolloutWait(
     }
 
     private int placed(Directive directive) {
-        return director.replicas(directive).values().stream().mapToInt(Integer::intValue).sum();
+        return director.replicas(directive).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
     }
 
     private long serving(Deployment deployment) {
@@ -124,7 +136,9 @@ public record RolloutWait(
         if (deployment.replication().stateful()) {
             return replica.name();
         }
-        return deployment.perNode() == 1 ? replica.node() : replica.node() + "/" + ReplicaLocator.number(replica.name());
+        return deployment.perNode() == 1
+                ? replica.node()
+                : replica.node() + "/" + ReplicaLocator.number(replica.name());
     }
 
     private int wanted(Deployment deployment) {
