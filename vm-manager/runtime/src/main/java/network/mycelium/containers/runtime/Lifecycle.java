@@ -1,12 +1,7 @@
 package network.mycelium.containers.runtime;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mycelium.containers.runtime.Container.Condition;
@@ -25,10 +20,6 @@ final class Lifecycle {
     private static final String STOPPED = "stopped";
 
     private static final String RESTARTS = "restarts";
-    /// The least grace period after a `preStop` command, as in Kubernetes.
-    private static final Duration AFTER_HOOK = Duration.ofSeconds(2);
-
-    private static final Logger LOG = System.getLogger(Lifecycle.class.getName());
 
     /// What is known now.
     ///
@@ -207,32 +198,9 @@ final class Lifecycle {
         }
     }
 
-    /// Runs the `preStop` command, then ends the program in what is left of its grace period.
-    private void terminate(Supervised started) throws RuntimeFault {
-        List<String> hook = spec.options().preStop();
-        if (hook.isEmpty()) {
-            started.end(spec.stopTimeout());
-            return;
-        }
-        long began = System.nanoTime();
-        try {
-            OptionalInt code = commands.run(hook, spec.stopTimeout());
-            if (code.orElse(-1) != 0) {
-                String why = code.isEmpty() ? "timed out" : "exited with code " + code.getAsInt();
-                LOG.log(Level.WARNING, "The preStop command of {0} {1}", spec.id(), why);
-            }
-        } catch (RuntimeFault e) {
-            LOG.log(Level.WARNING, "The preStop command of {0} did not run: {1}", spec.id(), e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        Duration left = spec.stopTimeout().minusNanos(System.nanoTime() - began);
-        started.end(Collections.max(List.of(left, AFTER_HOOK)));
-    }
-
     private void end(Supervised started) {
         try {
-            terminate(started);
+            GracefulStop.run(started, commands);
         } catch (RuntimeFault e) {
             synchronized (this) {
                 if (run == started) {
@@ -383,7 +351,7 @@ final class Lifecycle {
         }
         place.mark(STOPPED, "");
         if (last != null) {
-            terminate(last);
+            GracefulStop.run(last, commands);
         }
         await();
     }

@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.command;
 
-import network.mycelium.containers.provider.namespace.NamespaceScope;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.parsedBy;
@@ -22,6 +21,7 @@ import network.mycelium.containers.Replicas;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.ReplicaLocator;
 import network.mycelium.containers.provider.driver.ExternalContainer;
+import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.remote.CompanionLookup;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
@@ -51,7 +51,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class ContainerCommands implements CommandGroup {
     private static final String REPLICA = "DEPLOYMENT[/REPLICA]";
     private static final String REPLICA_HELP =
-            "A deployment, optionally with a replica's name, number or node. +NAME selects an init container or a sidecar";
+            "A deployment, optionally with a replica's name, number or node; +NAME for an init container or sidecar";
 
     private final Engine engine;
     private final LocalDeployments deployments;

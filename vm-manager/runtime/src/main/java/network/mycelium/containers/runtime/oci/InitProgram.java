@@ -21,9 +21,8 @@ public final class InitProgram {
     /// @throws RuntimeFault if the host has none, with what to install
     public static Path find() throws RuntimeFault {
         return installed()
-                .orElseThrow(
-                        () -> new RuntimeFault(
-                                "\"init\": true requires catatonit, tini-static or docker-init on the host: install catatonit"));
+                .orElseThrow(() ->
+                        new RuntimeFault("The field init requires catatonit or tini on the host: install catatonit"));
     }
 
     public static Optional<Path> installed() {
