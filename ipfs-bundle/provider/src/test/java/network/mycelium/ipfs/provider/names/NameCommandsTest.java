@@ -1,17 +1,27 @@
 package network.mycelium.ipfs.provider.names;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.mycelium.ipfs.provider.TestNode.give;
 import static network.mycelium.ipfs.provider.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import network.mycelium.ipfs.gateway.HttpAccess;
+import network.mycelium.ipfs.gateway.HttpSettings;
+import network.mycelium.ipfs.provider.IpfsNode;
 import network.mycelium.ipfs.provider.names.FileService.Wait;
+import network.mycelium.ipfs.replication.ipns.IpnsName;
+import network.mycelium.ipfs.replication.ipns.IpnsRecord;
 import network.mycelium.ipfs.store.Pin;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.simulation.host.MemoryNetwork;
@@ -84,6 +94,32 @@ class NameCommandsTest {
         assertThat(run("files ls")).doesNotContain(cid);
         run("files cp /ipfs/%s /d".formatted(cid));
         assertThat(node.read("/d/file")).isEqualTo("hello");
+    }
+
+    @Test
+    void the_gateway_serves_the_content_and_the_record_of_a_name() throws Exception {
+        node.write("/page.txt", "hello", WAIT);
+        run("name publish " + run("files flush"));
+        IpnsName name = node.names.names().keys().get("self").name();
+        IpfsNode ipfs = node.node.ipfs;
+        try (var access = new HttpAccess(
+                HttpSettings.DEFAULT.at(HttpSettings.address("127.0.0.1:0"), Optional.empty()),
+                ipfs.content(),
+                ipfs.store(),
+                ipfs.store().pins(),
+                ipfs.exchange(),
+                node.node.host,
+                node.names.extensions())) {
+            String url = "http://127.0.0.1:%d/ipns/%s".formatted(access.gateway().orElseThrow().getPort(), name);
+            assertThat(get(url + "/page.txt")).asString(UTF_8).isEqualTo("hello");
+            assertThat(IpnsRecord.parse(get(url + "?format=ipns-record")).verify(name).sequence()).isZero();
+        }
+    }
+
+    private static byte[] get(String url) throws IOException {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
+            return in.readAllBytes();
+        }
     }
 
     @Test

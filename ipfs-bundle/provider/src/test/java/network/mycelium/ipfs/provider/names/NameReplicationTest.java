@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -34,6 +36,7 @@ import network.mycelium.ipfs.replication.members.Neighbour;
 import network.mycelium.ipfs.replication.mfs.MfsPath;
 import network.mycelium.ipfs.replication.sync.NameSync;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import network.mycelium.simulation.host.MemoryNetwork;
@@ -47,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NameReplicationTest {
     private static final Wait FLUSH = new Wait(true, Duration.ofSeconds(60));
+    private static final int SMALL_QUOTA = 4 << 20;
 
     @TempDir
     Path directory;
@@ -57,7 +61,11 @@ class NameReplicationTest {
     private final Map<NamesNode, NameSync> running = new LinkedHashMap<>();
 
     private NamesNode join(String name) throws IOException {
-        var node = new NamesNode(network, directory.resolve(name));
+        return join(name, 1 << 30);
+    }
+
+    private NamesNode join(String name, long quota) throws IOException {
+        var node = new NamesNode(network, directory.resolve(name), quota);
         PeerId id = node.node.host.id();
         for (NamesNode other : running.keySet()) {
             node.node.host.connect(other.node.host.id(), other.node.host.addresses());
@@ -132,6 +140,26 @@ class NameReplicationTest {
             texts.add(ann.read("/" + item.name()));
         }
         assertThat(texts).containsExactlyInAnyOrder("the only member", "of ann", "of bob");
+    }
+
+    @Test
+    void a_full_member_keeps_its_version_confirms_nothing_and_says_why() throws Exception {
+        NamesNode ann = join("ann");
+        NamesNode full = join("full", SMALL_QUOTA);
+        ann.write("/small", "fits", FLUSH);
+        byte[] large = new byte[SMALL_QUOTA + (1 << 20)];
+        new Random(1).nextBytes(large);
+        Cid cid = ann.node.ipfs.add(new ByteArrayInputStream(large));
+        var brief = new Wait(true, Duration.ofSeconds(2));
+        assertThatThrownBy(() -> ann.names.files().link(cid, MfsPath.parse("/large"), false, false, brief))
+                .hasMessageContaining("only on this node");
+        var status = new NamesStatus(full.names);
+        await().atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertThat(status.look().problems().toString()).contains("No space"));
+        assertThat(full.read("/small")).isEqualTo("fits");
+
+        ann.names.files().change(FLUSH, edit -> edit.remove(MfsPath.parse("/large"), false, false));
+        assertThat(status.look().problems()).isEmpty();
     }
 
     @Test

@@ -23,7 +23,11 @@ final class NamesNode {
     final IpfsNames names;
 
     NamesNode(MemoryNetwork network, Path directory) {
-        node = new TestNode(network, directory.resolve("blocks"));
+        this(network, directory, 1 << 30);
+    }
+
+    NamesNode(MemoryNetwork network, Path directory, long quota) {
+        node = new TestNode(network, directory.resolve("blocks"), quota);
         stores = TestStores.in(directory.resolve("names"), "ipfs");
         names = new IpfsNames(node.ipfs, stores.stores(), () -> false);
         names.activate();

@@ -21,6 +21,7 @@ import network.mycelium.ipfs.replication.mfs.TreeVersion;
 import network.mycelium.ipfs.replication.mfs.VersionStore.Workspace;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.rate.Backoff;
 
 /// Fetches and merges the versions that peers offer. Each peer has its own thread while it has something new, so an
 /// unreachable one delays no other. Thread-safe.
@@ -28,6 +29,9 @@ final class VersionFetcher {
     private static final Logger LOG = System.getLogger(VersionFetcher.class.getName());
 
     private static final Duration BLOCK_TIMEOUT = Duration.ofSeconds(20);
+
+    /// A tree that exceeds the quota would otherwise be downloaded again in every round.
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofMinutes(5));
 
     /// The state of the fetches from one peer.
     ///
@@ -42,6 +46,8 @@ final class VersionFetcher {
         private Optional<TreeVersion> next = Optional.empty();
         private Optional<Failure> failure = Optional.empty();
         private boolean isRunning;
+        private Duration pause = Duration.ZERO;
+        private long ended = System.nanoTime();
     }
 
     private final TreeReplica replica;
@@ -56,12 +62,15 @@ final class VersionFetcher {
         this.merged = merged;
     }
 
-    /// Starts to merge a version, unless the current one includes it.
+    /// Starts to merge a version, unless the current one includes it or a recent fetch from that peer failed.
     synchronized void offer(PeerId peer, TreeVersion version) throws IOException {
         if (replica.current().includes(version)) {
             return;
         }
         Fetch fetch = fetches.computeIfAbsent(peer, _ -> new Fetch());
+        if (System.nanoTime() - fetch.ended < fetch.pause.toNanos()) {
+            return;
+        }
         fetch.next = fetch.next.filter(queued -> queued.includes(version)).or(() -> Optional.of(version));
         if (!fetch.isRunning) {
             try {
@@ -85,6 +94,8 @@ final class VersionFetcher {
             }
             synchronized (this) {
                 fetch.failure = failure;
+                fetch.pause = failure.isEmpty() ? Duration.ZERO : BACKOFF.next(fetch.pause);
+                fetch.ended = System.nanoTime();
                 notifyAll();
             }
         }
