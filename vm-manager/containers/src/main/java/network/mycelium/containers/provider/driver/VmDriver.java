@@ -26,7 +26,7 @@ import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.machine.Endophyte;
 import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.machine.MachineEngine;
-import network.mycelium.containers.provider.machine.MachineEngine.Wanted;
+import network.mycelium.containers.provider.machine.WantedVm;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.Restart;
@@ -83,7 +83,7 @@ public final class VmDriver implements RuntimeDriver {
         boolean done = false;
         try {
             claims.reserve(deployment, ends);
-            Wanted wanted = wanted(deployment, document);
+            WantedVm wanted = wanted(deployment, document);
             endophytes.uncopied(deployment.instance());
             Machine machine = context.interruptibly(() -> engine.start(engine.spec(deployment), wanted));
             done = true;
@@ -236,14 +236,14 @@ public final class VmDriver implements RuntimeDriver {
         return InetAddress.ofLiteral(deployment.address());
     }
 
-    private Wanted wanted(Deployment deployment, String document) throws IOException {
+    private WantedVm wanted(Deployment deployment, String document) throws IOException {
         Path fence = claims.fenceFile(deployment).orElseThrow();
         long token = claims.fence(deployment).map(Fence::token).orElse(0L);
-        return new Wanted(deployment, () -> token, container -> shape(container, deployment, document, fence));
+        return new WantedVm(deployment, () -> token, container -> shape(container, deployment, document, fence));
     }
 
-    private static Wanted wanted(Endophyte here, Deployment deployment, String document) {
-        return new Wanted(deployment, here::token, container -> shape(container, deployment, document, here.fence()));
+    private static WantedVm wanted(Endophyte here, Deployment deployment, String document) {
+        return new WantedVm(deployment, here::token, container -> shape(container, deployment, document, here.fence()));
     }
 
     private static void shape(Builder container, Deployment deployment, String document, Path fence) {

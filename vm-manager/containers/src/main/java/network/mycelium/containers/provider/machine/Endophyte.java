@@ -15,7 +15,6 @@ import network.mycelium.containers.machines.qemu.Machine;
 import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.machine.MachineEngine.Wanted;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.FenceFile;
@@ -53,7 +52,7 @@ public final class Endophyte implements Replication.Owner {
     private volatile Machine machine;
     /// Called once the last copy is gone; null while it is to have any.
     private volatile Runnable uncopied;
-    private volatile Wanted wanted;
+    private volatile WantedVm wanted;
 
     /// Guarded by this, as all below: null while there is none here.
     private Copy copy;
@@ -112,7 +111,8 @@ public final class Endophyte implements Replication.Owner {
     /// @return empty while this node stands by
     /// @throws UnfitException if it cannot run here
     /// @throws IOException in one line for people
-    public Optional<Machine> run(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
+    public Optional<Machine> run(MachineSpec as, WantedVm how)
+            throws IOException, UnfitException, InterruptedException {
         if (!isToStart(as, how) || !mayStart(how)) {
             return Optional.ofNullable(machine);
         }
@@ -127,7 +127,7 @@ public final class Endophyte implements Replication.Owner {
     }
 
     /// Takes over the VM that an earlier process or bundle left running, once its fencing lease is free.
-    public Machine adopt(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
+    public Machine adopt(MachineSpec as, WantedVm how) throws IOException, UnfitException, InterruptedException {
         if (!elsewhere.places().standbys().isEmpty()) {
             throw new IOException("its standby may have taken over");
         }
@@ -141,11 +141,11 @@ public final class Endophyte implements Replication.Owner {
     }
 
     /// Asks the gate again, because another node may have reported a newer disk while the lease was acquired.
-    private boolean mayStart(Wanted how) throws IOException {
+    private boolean mayStart(WantedVm how) throws IOException {
         return right.take() && isOpen(how);
     }
 
-    private synchronized boolean isOpen(Wanted how) throws IOException {
+    private synchronized boolean isOpen(WantedVm how) throws IOException {
         if (machine != null || copy != null) {
             return false;
         }
@@ -166,16 +166,10 @@ public final class Endophyte implements Replication.Owner {
         if (isReplicated() && elsewhere.places().isSpare()) {
             return new Health(State.UNFIT, "two other nodes have it", document);
         }
-        boolean runsElsewhere = engine.runsElsewhere(wanted.deployment());
-        if (!runsElsewhere) {
-            incompatibility = "";
-        }
-        return incompatibility.isEmpty()
-                ? gate.health(runsElsewhere, document)
-                : new Health(State.UNFIT, incompatibility, document);
+        return gate.health(engine.runsElsewhere(wanted.deployment()), document);
     }
 
-    private boolean isToStart(MachineSpec as, Wanted how) throws IOException, UnfitException, InterruptedException {
+    private boolean isToStart(MachineSpec as, WantedVm how) throws IOException, UnfitException, InterruptedException {
         boolean first;
         synchronized (this) {
             first = !prepared || !as.equals(spec);
@@ -216,10 +210,7 @@ public final class Endophyte implements Replication.Owner {
         if (!running.spec().resumesAs(spec)) {
             throw new IOException(name + " is being changed");
         }
-        incompatibility = engine.incompatibility(running);
-        if (!incompatibility.isEmpty()) {
-            throw new IOException(incompatibility);
-        }
+        gate.admitStandby(engine.incompatibility(running));
         copy = new Copy(this, right, engine.standby(spec, description, wanted));
         return copy;
     }

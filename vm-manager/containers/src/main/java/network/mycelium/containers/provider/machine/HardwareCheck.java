@@ -22,6 +22,16 @@ final class HardwareCheck {
         this.engine = engine;
     }
 
+    /// Why a running VM cannot resume with this QEMU; empty if it can.
+    static String incompatibility(Qemu here, Description running) {
+        try {
+            running.with(here);
+            return "";
+        } catch (IOException e) {
+            return e.getMessage();
+        }
+    }
+
     /// @throws UnfitException if the VM must boot on another node
     synchronized void check(Qemu here, MachineSpec spec, Boot boot) throws UnfitException {
         try {

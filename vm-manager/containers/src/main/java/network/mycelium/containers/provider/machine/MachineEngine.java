@@ -10,9 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.machines.link.Lease;
@@ -30,7 +27,6 @@ import network.mycelium.containers.provider.ContainerId;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.directive.Directed;
-import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
 import network.mycelium.containers.provider.machine.NodeDevices.Attachment;
 import network.mycelium.containers.provider.machine.StoredDisk.Lineage;
 import network.mycelium.containers.runtime.Container;
@@ -53,30 +49,7 @@ public final class MachineEngine implements Host {
     private static final Logger LOG = System.getLogger(MachineEngine.class.getName());
     private static final String SUSPENDED = "suspended";
 
-    /// A machine that is about to run here.
-    ///
-    /// @param token the fencing token at its start, greater than that of any earlier run
-    /// @param shape what its container is beside that
-    public record Wanted(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
-        Claim claim() {
-            return new Claim(
-                    deployment.instance(),
-                    name(deployment),
-                    deployment.image(),
-                    deployment.machine().orElseThrow().assigned().diskOrder());
-        }
-
-        Map<String, Long> dataDisks() {
-            return deployment.machine().orElseThrow().hardware().dataDisks().stream()
-                    .collect(Collectors.toMap(disk -> disk.name(), disk -> (long) disk.sizeGiB() << 30));
-        }
-
-        long diskBytes() {
-            return (long) deployment.machine().orElseThrow().diskGiB() << 30;
-        }
-    }
-
-    private record Launch(Wanted how, Attachment attachment) {}
+    private record Launch(WantedVm how, Attachment attachment) {}
 
     private final Engine engine;
     private final MachineNetwork network;
@@ -163,7 +136,7 @@ public final class MachineEngine implements Host {
     ///
     /// @throws UnfitException if another node should run it
     /// @throws IOException in one line for people
-    public Machine start(MachineSpec spec, Wanted how) throws IOException, UnfitException, InterruptedException {
+    public Machine start(MachineSpec spec, WantedVm how) throws IOException, UnfitException, InterruptedException {
         Machines qemu = machines();
         // First, so that nothing is restored on a node that no longer has the current disk.
         boolean isOrdered = disks.ownership().choose(how.claim()).isOrdered();
@@ -185,12 +158,12 @@ public final class MachineEngine implements Host {
         T run() throws IOException;
     }
 
-    private <T> T launch(Wanted how, StoredDisk disk, Launcher<T> launcher) throws IOException {
+    private <T> T launch(WantedVm how, StoredDisk disk, Launcher<T> launcher) throws IOException {
         return launch(
                 how, new Attachment(how.claim(), disk, how.diskBytes(), how.dataDisks(), false, how.token()), launcher);
     }
 
-    private <T> T launch(Wanted how, Attachment attachment, Launcher<T> launcher) throws IOException {
+    private <T> T launch(WantedVm how, Attachment attachment, Launcher<T> launcher) throws IOException {
         String name = attachment.claim().machine();
         launches.put(name, new Launch(how, attachment));
         try {
@@ -202,7 +175,7 @@ public final class MachineEngine implements Host {
         }
     }
 
-    private Optional<Machine> restored(MachineSpec spec, Wanted how, Restoration next) throws InterruptedException {
+    private Optional<Machine> restored(MachineSpec spec, WantedVm how, Restoration next) throws InterruptedException {
         try {
             next.check();
             MachineSnapshots.checkFits(next.snapshot(), spec);
@@ -315,12 +288,7 @@ public final class MachineEngine implements Host {
 
     /// Why a VM that booted on another node cannot resume on this one; empty if it can.
     synchronized String incompatibility(Description description) {
-        try {
-            description.with(machines.qemu());
-            return "";
-        } catch (IOException e) {
-            return e.getMessage();
-        }
+        return HardwareCheck.incompatibility(machines.qemu(), description);
     }
 
     NodeDisks disks() {
@@ -333,7 +301,7 @@ public final class MachineEngine implements Host {
     }
 
     /// The same machine as another node has, which waits for its state.
-    Standby standby(MachineSpec spec, byte[] description, Wanted how) throws IOException {
+    Standby standby(MachineSpec spec, byte[] description, WantedVm how) throws IOException {
         Map<?, ?> origin = Description.disk(description);
         Lineage source = Lineage.of(origin);
         if (!origin.isEmpty() && !source.order().equals(how.claim().order())) {
@@ -356,7 +324,7 @@ public final class MachineEngine implements Host {
     }
 
     /// Takes over one that ran before this process began; it notices nothing but a pause of its disk.
-    public Machine adopt(String name, Wanted how) throws IOException, UnfitException, InterruptedException {
+    public Machine adopt(String name, WantedVm how) throws IOException, UnfitException, InterruptedException {
         Machines qemu = machines();
         disks.ownership().await(how.claim());
         return launch(how, primary(name), () -> qemu.adopt(name));

@@ -32,6 +32,7 @@ final class StartGate {
     private long notBefore;
     private long lastRan;
     private String reason = "";
+    private String incompatibility = "";
 
     /// @param nanos a clock, as [System#nanoTime]
     StartGate(DiskOwnership ownership, Supplier<List<NodeReport>> nodes, LongSupplier nanos) {
@@ -71,12 +72,26 @@ final class StartGate {
         return awaited;
     }
 
+    /// Records why this node cannot resume the running VM. [#health] reports it, so the director chooses another node.
+    ///
+    /// @throws IOException unless that is empty
+    void admitStandby(String why) throws IOException {
+        incompatibility = why;
+        if (!why.isEmpty()) {
+            throw new IOException(why);
+        }
+    }
+
     /// The health of a node that neither runs the VM nor receives it.
     Health health(boolean runsElsewhere, String document) {
         if (runsElsewhere) {
             lastRan = nanos.getAsLong();
-            return new Health(State.STARTING, "it waits to receive the VM's memory and disk", document);
+            return incompatibility.isEmpty()
+                    ? new Health(State.STARTING, "it waits to receive the VM's memory and disk", document)
+                    : new Health(State.UNFIT, incompatibility, document);
         }
+        // Its next boot may have other hardware.
+        incompatibility = "";
         if (reason.isEmpty()) {
             return new Health(State.STARTING, "it waits for its fencing lease", document);
         }

@@ -9,12 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
+import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +29,8 @@ class MachinesTest {
 
     private static MachineSpec spec(String name, String arguments) {
         var init = new CloudInit(List.of("ssh-ed25519 AAAA somebody"), "#cloud-config\npackages: [nginx]\n");
-        return new MachineSpec(name, "guest", 96 << 20, 1, arguments, Optional.of(init));
+        var hardware = new Hardware("x86-64-v3", "bios", "auto", List.of(), name);
+        return new MachineSpec(name, "guest", 96 << 20, 1, arguments, Optional.of(init), hardware);
     }
 
     @Test
@@ -40,12 +44,42 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("slow")
+    void the_display_adds_no_video_memory_to_a_checkpoint() throws Exception {
+        try (var lab = new Lab(folder);
+                var runtime = lab.runtime("one")) {
+            Machines machines = lab.machines(runtime, "one", container -> {});
+            var sizes = new ArrayList<Integer>();
+            for (var hardware : List.of(Hardware.LEGACY, new Hardware("x86-64-v3", "bios", "auto", List.of(), "web"))) {
+                Machine machine =
+                        machines.start(new MachineSpec("web", "guest", 96 << 20, 1, "", Optional.empty(), hardware));
+                machine.pause();
+                sizes.add(machine.devices().length);
+                machine.remove();
+            }
+            assertTrue(sizes.getLast() - sizes.getFirst() < 64 << 10, sizes.toString());
+        }
+    }
+
+    @Test
+    void a_cpu_model_that_the_host_cannot_provide_is_refused() {
+        var settings = Lab.settings(folder);
+        String why = assertThrows(
+                        IOException.class, () -> Lab.QEMU.checkCpu("x86-64-v4", folder.resolve("trial"), settings))
+                .getMessage();
+        assertTrue(why.startsWith("This node cannot provide the CPU model x86-64-v4 with tcg: "), why);
+        assertTrue(why.contains("features"), why);
+    }
+
+    @Test
     void a_qemu_that_exits_says_why_and_leaves_nothing() throws Exception {
         try (var lab = new Lab(folder);
                 var runtime = lab.runtime("one")) {
             var other = new Qemu(Qemu.PROGRAM, "pc-i440fx-1.99", Qemu.TRANSLATION);
             Machines machines = lab.machines(runtime, "one", other, container -> {});
-            String why = assertThrows(IOException.class, () -> machines.start(spec("web", "")))
+            var older = new MachineSpec("web", "guest", 96 << 20, 1, "", Optional.empty());
+
+            String why = assertThrows(IOException.class, () -> machines.start(older))
                     .getMessage();
             assertTrue(why.startsWith("web does not run: qemu-system-x86_64: unsupported machine type"), why);
             assertEquals(List.of(), runtime.containers());
