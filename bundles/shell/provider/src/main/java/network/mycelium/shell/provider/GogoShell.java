@@ -113,15 +113,15 @@ public final class GogoShell implements Shell {
     /// Options such as `--value-file`, and those that take a `FILE`, name one of this machine, whose content the answer
     /// may show.
     private static void checkFiles(Called called, User user) {
-        called.arguments().stream()
-                .filter(word -> !user.local() && word.matches("(?s)--.*|-\\w(=.*)?"))
-                .map(word -> word.split("=", 2)[0])
-                .filter(called.command()::takesFile)
-                .findFirst()
-                .ifPresent(option -> {
-                    throw new IllegalArgumentException(
-                            option + " names a file on this host; it can be used in the node's own shell only.");
-                });
+        List<String> words = user.local() ? List.of() : called.arguments();
+        for (int i = 0; i < words.size(); i++) {
+            String[] parts = words.get(i).split("=", 2);
+            String value = parts.length == 2 ? parts[1] : i + 1 < words.size() ? words.get(i + 1) : "";
+            if (words.get(i).matches("(?s)--.*|-\\w(=.*)?") && called.command().takesFile(parts[0], value)) {
+                throw new IllegalArgumentException(
+                        parts[0] + " names a file on this host; it can be used in the node's own shell only.");
+            }
+        }
     }
 
     private int call(List<String> words, InputStream in, CommandCall call, User user) {

@@ -34,7 +34,7 @@ final class DeploymentWords {
     static CommandBuilder declare(CommandBuilder deploy) {
         deploy.argument("[NAME]", "NAME or NAME.NAMESPACE. Default: the last part of the image's name")
                 .option("--image IMAGE", "Container image to run, such as nginx:1.27")
-                .option("--vm IMAGE", "Image, or qcow2 or raw file, to boot as a VM")
+                .option("--vm IMAGE_OR_PATH", "Image, or qcow2 or raw file, to boot as a VM")
                 .option(
                         "--file|-f FILE...",
                         PATH,

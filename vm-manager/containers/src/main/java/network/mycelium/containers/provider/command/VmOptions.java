@@ -91,7 +91,8 @@ final class VmOptions {
         return name.isEmpty() ? "disk" : name;
     }
 
-    /// It depends on the spelling alone, so that a mistyped path is not looked up in a registry.
+    /// It depends on the spelling alone, so that a mistyped path is not looked up in a registry. The shell refuses
+    /// all these spellings from a remote caller, by the placeholder `IMAGE_OR_PATH`.
     private static boolean isFile(String value) {
         return FILE.matcher(value).matches();
     }

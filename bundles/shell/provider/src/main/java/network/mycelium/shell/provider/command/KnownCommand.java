@@ -126,8 +126,10 @@ public record KnownCommand(
                 .map(command -> CommandHelp.of(scope(), command).select(arguments));
     }
 
-    /// Whether the value of an option names a file on this host.
-    public boolean takesFile(String option) {
+    /// Whether the value of an option names a file on this host. With a placeholder such as `IMAGE_OR_PATH`, it does if
+    /// it starts with a slash or a dot, or has an extension and neither a colon nor an at sign.
+    public boolean takesFile(String option, String value) {
+        boolean isPath = value.matches("(?s)[./].*|[^:@]*\\.\\w+");
         return option.endsWith("-file")
                 || usage.contains(option + " FILE")
                 || page(List.of()).stream()
@@ -136,6 +138,7 @@ public record KnownCommand(
                         .filter(parameter -> parameter.names().contains(option))
                         .anyMatch(parameter -> parameter.type().isPath()
                                 || parameter.placeholder().startsWith("FILE")
+                                || (isPath && parameter.placeholder().endsWith("_OR_PATH"))
                                 || parameter.names().stream().anyMatch(alias -> alias.endsWith("-file")));
     }
 

@@ -148,4 +148,25 @@ class DeclaredCommandsTest {
                         .err())
                 .contains("names a file on this host");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--vm /etc/shadow, 1",
+        "--vm=../disk, 1",
+        "--vm disks/a.QCOW2, 1",
+        "--vm debian, 0",
+        "--vm=registry.example/debian:12.4, 0"
+    })
+    void a_remote_caller_can_name_an_image_but_no_path(String option, int exit) {
+        shell.add(() -> CommandList.of(
+                "vm",
+                Command.named("boot", "Boot a VM")
+                        .option("--vm IMAGE_OR_PATH", "The disk")
+                        .access(Access.STANDARD)
+                        .runs(_ -> "")));
+        String[] words = ("vm boot " + option).split(" ");
+
+        assertThat(shell.run(TestShell.member(Access.FULL), words).exit()).isEqualTo(exit);
+        assertThat(shell.run(OPERATOR, words).exit()).isZero();
+    }
 }
