@@ -116,6 +116,9 @@ public final class NamespaceCommands implements CommandGroup {
         if (name.equals(Deployment.DEFAULT_NAMESPACE)) {
             throw new UsageException("The namespace default cannot be a tenant. Choose another name.");
         }
+        if (name.matches("\\d+")) {
+            throw new UsageException("A tenant's name needs a letter, because NAME.0 also names a stateful replica.");
+        }
         Optional<Statement> read = statements.find(Tenants.KIND, name);
         Quota before = tenants.quota(name).orElse(Quota.UNLIMITED);
         Map<Resource, Long> limits = new HashMap<>(before.limits());
