@@ -61,6 +61,7 @@ record ProjectCommands(
         boolean waits = seconds > 0
                 && changes.stream().allMatch(change -> change.pending().isEmpty());
         for (DeploymentChange change : changes) {
+            lines.addAll(change.notes());
             if (waits) {
                 await(change, Duration.ofNanos(deadline - System.nanoTime()), DeployCommands.progress(a, out));
                 warnings.awaitCopy(change, seconds);
@@ -114,7 +115,7 @@ record ProjectCommands(
                     .formatted(String.join(", ", orphans)));
             return List.of();
         }
-        return orphans;
+        return List.copyOf(orphans);
     }
 
     /// As YAML, with each field on one line.

@@ -42,7 +42,7 @@ public record PortMapping(String address, String published, int target, String p
         for (int i = 0; i < targets.size(); i++) {
             all.add(new PortMapping(address, hosts.isEmpty() ? "" : hosts.get(i).toString(), targets.get(i), protocol));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /// As [#parse], with the position in errors.
