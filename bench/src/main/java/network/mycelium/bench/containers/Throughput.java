@@ -13,13 +13,14 @@ import network.mycelium.bench.libp2p.Libp2pPeer;
 import network.mycelium.bench.libp2p.PeerProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 
-/// One connection that carries a large file out of a container: from its own address, from that of its service on the
-/// same node, and on another one. The last is compared with a stream of libp2p between two processes that do nothing
+/// One connection that carries a large file out of a container: from its own address, from that of its service and a
+/// published port on the same node, and on another one. The last is compared with a stream of libp2p between two processes that do nothing
 /// else.
 public final class Throughput {
     private static final int RUNS = 5;
     private static final int MEGABYTES = 300;
     private static final String SAME = "throughput, same node";
+    private static final String PUBLISHED = "throughput, published port";
     private static final String ACROSS = "throughput, to another node";
 
     private final Figures figures;
@@ -43,7 +44,7 @@ public final class Throughput {
     }
 
     void measure() throws Exception {
-        InetSocketAddress service = network.deploy("big", "--image", "nginx", "--port", "80");
+        InetSocketAddress service = deploy();
         network.container(
                         "exec",
                         "big",
@@ -59,12 +60,15 @@ public final class Throughput {
         // Where nothing of it runs the addresses of services are not known.
         network.nodes.get(other).send("component", "load", "containers").ok();
         var container = new InetSocketAddress(network.containers("big", holder).getFirst(), 80);
+        var published = new InetSocketAddress(network.host(holder).address(), 8080);
         try (PeerProcess server = peer();
                 PeerProcess client = peer()) {
             client.ask("connect", "address", server.address());
             for (int i = 0; i < RUNS; i++) {
                 figures.value(SAME, "MB/s", download(holder, service));
                 figures.peer(SAME, "direct", download(holder, container));
+                figures.value(PUBLISHED, "MB/s", download(holder, published));
+                figures.peer(PUBLISHED, "direct", download(holder, container));
                 figures.value(ACROSS, "MB/s", download(other, service));
                 double seconds = client.askObject("perf", "peer", server.id(), "up", 0, "down", MEGABYTES * 1_048_576L)
                         .getDouble("seconds");
@@ -72,6 +76,17 @@ public final class Throughput {
             }
         }
         network.undeploy("big");
+    }
+
+    private InetSocketAddress deploy() throws IOException {
+        Path file = Files.createTempFile("big", ".json");
+        try {
+            Files.writeString(file, """
+                    {"name": "big", "image": "nginx", "ports": [{"port": 80, "published": 8080}]}""");
+            return network.deploy("--file", file.toString());
+        } finally {
+            Files.delete(file);
+        }
     }
 
     private static PeerProcess peer() throws IOException {
