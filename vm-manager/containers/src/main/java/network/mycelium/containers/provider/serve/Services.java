@@ -223,7 +223,13 @@ public final class Services {
     /// Virtual machines have the addresses of their services themselves.
     private void lead(List<Deployment> deployments) {
         Map<String, InetAddress> addresses = new HashMap<>();
-        deployments.forEach(each -> addresses.put(MachineEngine.name(each), InetAddress.ofLiteral(each.address())));
+        Map<InetAddress, String> keys = new HashMap<>();
+        for (Deployment each : deployments) {
+            InetAddress address = InetAddress.ofLiteral(each.address());
+            addresses.put(MachineEngine.name(each), address);
+            keys.put(address, each.key());
+        }
+        endpoints.identifyMachines(keys);
         Optional<String> problem = Optional.empty();
         try {
             machines.look(addresses);

@@ -19,12 +19,18 @@ final class AddressIndex {
     private final Map<InetAddress, String> containers = new ConcurrentHashMap<>();
 
     private final Map<String, ServiceView> views = new HashMap<>();
+    private volatile Map<InetAddress, String> machines = Map.of();
     private volatile Function<InetAddress, Optional<InetAddress>> replicas = _ -> Optional.empty();
 
     /// @param replicas gives the replica's address for an address on the bridge. It knows a container before its
     ///     program starts, and so before any view lists it
     void identify(Function<InetAddress, Optional<InetAddress>> replicas) {
         this.replicas = replicas;
+    }
+
+    /// @param machines the keys of VMs, by their addresses. A VM's link drops packets with any other source
+    void machines(Map<InetAddress, String> machines) {
+        this.machines = Map.copyOf(machines);
     }
 
     /// Addresses that stay are never missing meanwhile.
@@ -79,7 +85,8 @@ final class AddressIndex {
     /// @param own the address that it connected to
     Access.Source source(String node, InetAddress client, InetAddress own) {
         Optional<InetAddress> replica = replicas.apply(client);
-        String service = replica.flatMap(this::owner).orElseGet(() -> containers.getOrDefault(client, ""));
+        String service = replica.flatMap(this::owner)
+                .orElseGet(() -> containers.getOrDefault(client, machines.getOrDefault(client, "")));
         // A process of the node reaches an address of the node from that same address, unless it asks for another.
         boolean machine = service.isEmpty() && (client.equals(own) || client.isLoopbackAddress());
         return new Access.Source(node, service, machine, false, replica);

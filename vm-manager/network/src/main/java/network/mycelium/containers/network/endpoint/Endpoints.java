@@ -111,6 +111,13 @@ public final class Endpoints implements AutoCloseable {
         common.addresses().identify(replicas);
     }
 
+    /// Recognises VMs as clients.
+    ///
+    /// @param machines the keys of their services, by their addresses
+    public void identifyMachines(Map<InetAddress, String> machines) {
+        common.addresses().machines(machines);
+    }
+
     /// Serves the undeclared ports of all services and replicas too. Call it once.
     ///
     /// @param address to which the kernel redirects their traffic

@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import network.mycelium.containers.network.Access;
@@ -166,6 +168,23 @@ class EndpointsTest {
                 List.of(Replica.here("shop-1", "a", SECOND, 1))));
         assertThat(answer(SECOND)).isEqualTo('1');
         assertThatIOException().isThrownBy(() -> answer(FIRST));
+    }
+
+    @Test
+    void a_container_that_no_view_lists_yet_and_a_vm_belong_to_their_namespace() throws Exception {
+        lab.echo("1", FIRST, target);
+        Endpoints a = lab.node("a");
+        ServiceView web = service(EndpointPolicy.DEFAULT, Replica.here("web-1", "a", FIRST, 1));
+        a.serve(restricted(web, new Access(Set.of(), Set.of(), false, Set.of("default"))));
+        assertThatIOException().isThrownBy(() -> answer(SECOND));
+
+        a.identifyMachines(Map.of(SECOND, "vm.default"));
+        assertThat(answer(SECOND)).isEqualTo('1');
+        a.identifyMachines(Map.of(SECOND, "vm.other"));
+        assertThatIOException().isThrownBy(() -> answer(SECOND));
+
+        a.identify(_ -> Optional.of(SERVICE));
+        assertThat(answer(SECOND)).isEqualTo('1');
     }
 
     /// What a client at an address of its own hears.
