@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("containers")
 class ContainerNetworkingIT {
     /// With four, one node has the component only because it must publish a port.
-    private static final int NODES = Integer.getInteger("nodes", 4);
+    private static final int NODES = Integer.getInteger("networking.nodes", 4);
 
     private static final int REPLICAS = Math.min(NODES, 2);
     /// Serves its host name, and its client's address, on an undeclared port of its replica's address.

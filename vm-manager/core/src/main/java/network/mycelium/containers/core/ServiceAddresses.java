@@ -1,5 +1,6 @@
 package network.mycelium.containers.core;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -77,6 +78,11 @@ public record ServiceAddresses(int first, int blocks) {
             used.add(further.getLast());
         }
         return further;
+    }
+
+    /// The first address of the block that an IPv4 address is in.
+    public static InetAddress block(InetAddress address) {
+        return InetAddress.ofLiteral(text(number(address.getHostAddress()) & -BLOCK));
     }
 
     private static int number(String address) {

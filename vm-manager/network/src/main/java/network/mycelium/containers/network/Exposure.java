@@ -9,6 +9,7 @@ import java.util.Optional;
 ///
 /// @param published its ports on the addresses of nodes
 /// @param planned the addresses of the replicas that it should have, by their names, also before they run
+/// @param blocks the first address of each further block of its replicas' addresses
 /// @param aliases further DNS names in its namespace
 /// @param headless whether its names resolve to its replicas
 /// @param externalName the host that its names stand for; empty for none
@@ -16,11 +17,13 @@ import java.util.Optional;
 public record Exposure(
         List<Publication> published,
         Map<String, InetAddress> planned,
+        List<InetAddress> blocks,
         List<String> aliases,
         boolean headless,
         String externalName,
         Optional<Map<String, Access>> borrowed) {
-    public static final Exposure NONE = new Exposure(List.of(), Map.of(), List.of(), false, "", Optional.empty());
+    public static final Exposure NONE =
+            new Exposure(List.of(), Map.of(), List.of(), List.of(), false, "", Optional.empty());
 
     /// A port on the addresses of nodes.
     ///
@@ -32,6 +35,7 @@ public record Exposure(
     public Exposure {
         published = List.copyOf(published);
         planned = Map.copyOf(planned);
+        blocks = List.copyOf(blocks);
         aliases = List.copyOf(aliases);
         borrowed = borrowed.map(Map::copyOf);
     }

@@ -39,10 +39,9 @@ record DeploymentAddresses(ServiceAddresses range, Supplier<List<Deployment>> de
             PublishedPorts.check(deployment, deployed.get());
         }
         List<String> blocks = before.map(old -> old.discovery().addressBlocks()).orElse(List.of());
-        // The network may double before a deployment on all nodes runs out of addresses.
-        int replicas = deployment.replicas() == Deployment.EVERYWHERE
-                ? Math.min(2 * nodes.getAsInt(), MOST_REPLICAS)
-                : deployment.replicas();
+        // The numbers of stateless replicas reach twice their count while they move. The network may also grow.
+        int count = deployment.replicas() == Deployment.EVERYWHERE ? nodes.getAsInt() : deployment.replicas();
+        int replicas = deployment.replication().stateful() ? count : Math.min(2 * count, MOST_REPLICAS);
         if (replicas / ServiceAddresses.BLOCK > blocks.size()) {
             List<String> taken = taken();
             taken.add(deployment.address());

@@ -63,7 +63,10 @@ public final class ReplicaLocator {
 
     /// By the instances' names.
     public Collection<String> deployments() {
-        return services.get().stream().map(ReplicaLocator::instance).toList();
+        return services.get().stream()
+                .filter(ServiceView::ownsReplicas)
+                .map(ReplicaLocator::instance)
+                .toList();
     }
 
     private static String instance(ServiceView view) {
@@ -120,6 +123,7 @@ public final class ReplicaLocator {
         }
         String[] parts = words.split("/", 2);
         return services.get().stream()
+                .filter(ServiceView::ownsReplicas)
                 .filter(each -> instance(each).equals(parts[0]) || each.key().equals(parts[0]))
                 .findFirst()
                 .map(view -> chosen(view, parts))

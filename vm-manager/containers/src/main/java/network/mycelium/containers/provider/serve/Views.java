@@ -92,6 +92,7 @@ final class Views {
                 new Exposure(
                         published(deployment, facts.selected()),
                         planned,
+                        discovery.addressBlocks().stream().map(InetAddress::ofLiteral).toList(),
                         discovery.aliases(),
                         discovery.headless(),
                         discovery.externalName(),

@@ -75,6 +75,9 @@ final class DiscoveryReader {
         if (fields.has("machine") && (headless || publishes)) {
             throw fields.fault(headless ? "headless" : "ports", "a VM can be neither headless nor published");
         }
+        if (fields.has("machine") && fields.object("access").has("namespaces")) {
+            throw fields.fault("access.namespaces", "access rules do not apply to a VM; use its own firewall");
+        }
         Optional<Backends> backends = fields.choice("kind", Kind.DEPLOYMENT) == Kind.SERVICE
                 ? Optional.of(backends(fields, ports, headless))
                 : Optional.empty();

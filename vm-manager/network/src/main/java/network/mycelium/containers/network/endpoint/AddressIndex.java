@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.ServiceView;
 
@@ -61,6 +62,7 @@ final class AddressIndex {
 
     private static Map<InetAddress, String> virtual(ServiceView view) {
         Map<InetAddress, String> all = new HashMap<>(Map.of(view.address(), view.key()));
+        view.exposure().blocks().forEach(address -> all.put(address, view.key()));
         if (view.ownsReplicas()) {
             view.replicaAddresses().values().forEach(address -> all.put(address, view.key()));
         }
@@ -77,7 +79,9 @@ final class AddressIndex {
 
     /// The key of the service that has this address, or whose replica has it.
     Optional<String> owner(InetAddress address) {
-        return Optional.ofNullable(virtual.get(address));
+        // A replica that replaces another can have a number that no view lists yet.
+        return Optional.ofNullable(virtual.get(address))
+                .or(() -> Optional.ofNullable(virtual.get(ServiceAddresses.block(address))));
     }
 
     /// Identifies a client on this node.

@@ -220,14 +220,14 @@ class DnsTest {
     }
 
     private static Exposure external(String name) {
-        return new Exposure(List.of(), Map.of(), List.of(), false, name, Optional.of(Map.of()));
+        return new Exposure(List.of(), Map.of(), List.of(), List.of(), false, name, Optional.of(Map.of()));
     }
 
     @Test
     void a_headless_service_resolves_to_its_ready_replicas_also_by_an_alias() throws Exception {
         var first = InetAddress.ofLiteral("10.96.1.1");
         var planned = Map.of("db-0", first, "db-1", InetAddress.ofLiteral("10.96.1.2"));
-        var exposure = new Exposure(List.of(), planned, List.of("my_db", "web"), true, "", Optional.empty());
+        var exposure = new Exposure(List.of(), planned, List.of(), List.of("my_db", "web"), true, "", Optional.empty());
 
         dns.serve(named("db", 1, exposure));
         assertThat(answers("db", Type.A)).as("none is ready").containsExactly("10.96.1.1", "10.96.1.2");

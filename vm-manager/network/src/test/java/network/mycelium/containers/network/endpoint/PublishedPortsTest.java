@@ -47,7 +47,7 @@ class PublishedPortsTest {
                 new Access(Set.of(), Set.of(), false, Set.of("nobody")),
                 replicas.length,
                 List.of(replicas),
-                new Exposure(List.of(published), Map.of(), List.of(), false, "", Optional.empty()));
+                new Exposure(List.of(published), Map.of(), List.of(), List.of(), false, "", Optional.empty()));
     }
 
     private char answer() throws IOException {
