@@ -137,8 +137,8 @@ public final class DeployCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                         "container",
-                        deploy,
-                        undeploy,
+                        declareDeploy(),
+                        declareUndeploy(),
                         NamespaceScope.declare(Command.named("scale", "Set the number of replicas of a deployment"))
                                 .argument("DEPLOYMENT", "The deployment to scale")
                                 .argument(
