@@ -156,7 +156,7 @@ class ContainerNetworkingIT {
                     .ok();
             eventually(() -> assertThat(service("late.shop").getString("problem"))
                     .contains(": Cannot publish port 9090: Address already in use"));
-            eventually(() -> assertThat(network.nodes.get(last).send("node", "health").out())
+            eventually(() -> assertThat(network.nodes.get(last).send("node", "health").toString())
                     .contains("Cannot publish port 9090"));
         }
         eventually(() -> assertThat(fromOutside(published(last, 9090))).isEqualTo("late-1"));
@@ -175,6 +175,25 @@ class ContainerNetworkingIT {
         }
         assertThat(get("shop", "my_db:7000").ok().out()).startsWith("db-");
         assertThat(get("other", "db-1.db.shop:7000").exit()).isNotZero();
+    }
+
+    @Test
+    void a_replica_beyond_the_fifteenth_has_its_own_address() throws Exception {
+        deploy("many", "shop", server(17, "'resources':{'memoryMiB':16}")).ok();
+
+        awaitBody("many-16.many:7000", "many-16");
+        awaitBody("many-17.many:7000", "many-17");
+        network.container("undeploy", "many.shop").ok();
+    }
+
+    @Test
+    void a_tenant_admits_only_the_namespaces_that_it_allows() throws Exception {
+        network.container("namespace", "set", "tenant", "--allow", "shop").ok();
+        deploy("app", "tenant", server(1, "'ports':[7000]")).ok();
+
+        awaitBody("app.tenant:7000", "app-1");
+        assertThat(get("other", "app.tenant:7000").exit()).isNotZero();
+        assertThat(get("other", "app-1.app.tenant:7000").exit()).isNotZero();
     }
 
     @Test
