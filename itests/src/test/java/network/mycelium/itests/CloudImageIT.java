@@ -123,6 +123,8 @@ class CloudImageIT {
         assertThat(exported).hasSize(1L << 30);
         assertThat(run("head", "-c", "3", exported.toString())).isEqualTo("six");
 
+        type("blkdiscard /dev/vdc && echo \"[$(head -c 3 /dev/vdc | tr '\\0' z)]\"", "[zzz]");
+
         List<ProcessHandle> before = new Qemus(begun, "small").running();
         network.deploy("small", "--vm", file);
         assertThat(new Qemus(begun, "small").running())
@@ -175,7 +177,8 @@ class CloudImageIT {
         return network.host(0)
                 .run(
                         "ssh",
-                        "-q",
+                        "-o",
+                        "LogLevel=ERROR",
                         "-F",
                         "/dev/null",
                         "-i",

@@ -163,7 +163,7 @@ class MachineDisksIT {
 
     @Test
     void a_replicated_vm_keeps_its_disk_through_a_failover_and_a_power_cut_of_all() throws Exception {
-        network.deploy("shop", "--vm", "guest", "--memory", "96", "--ram-backup");
+        network.deploy("shop", "--vm", "guest", "--memory", "96", "--ram-backup", "--data-disk", "data:1G");
         JSONObject pair = awaitRow(network.nodes.getFirst(), "shop", row -> !row.isNull("backup"));
         String primary = pair.getString("node");
         String standby = pair.getString("backup");
@@ -172,6 +172,8 @@ class MachineDisksIT {
                 .findFirst()
                 .orElseThrow();
         write(node(third), "shop", "replicated");
+        new MachineConsole(node(third), temp)
+                .type("shop", "echo data | dd of=/dev/vdc conv=sync,fsync && echo flu''shed", "flushed");
 
         cutPower(primary);
         awaitRunning(node(third), "shop", standby);
@@ -196,6 +198,7 @@ class MachineDisksIT {
         network.bootAgain(NAMES.indexOf(standby));
         awaitRunning(node(third), "shop", standby);
         assertGuestHas(node(third), "shop", "replicated", "");
+        new MachineConsole(node(third), temp).type("shop", "echo \"[$(head -c 4 /dev/vdc)]\"", "[data]");
         network.container("undeploy", "shop").ok();
     }
 }

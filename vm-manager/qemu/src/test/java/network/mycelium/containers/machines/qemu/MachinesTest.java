@@ -111,7 +111,7 @@ class MachinesTest {
                         "\"local-hostname\":\"web\"",
                         "AAAA somebody",
                         "packages: [nginx]",
-                        "\"dhcp4\":true",
+                        "#cloud-boothook",
                         "/dev/vdb")) {
                     assertTrue(Lab.said(machine).contains(part), part + " is not in " + Lab.said(machine));
                 }

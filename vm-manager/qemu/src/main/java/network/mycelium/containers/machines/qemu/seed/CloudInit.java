@@ -51,6 +51,8 @@ public record CloudInit(List<String> keys, String userData, String instance) {
     /// A disk that also has vendor data, which corrects the guest's clock after pauses.
     public byte[] disk(String machine, String hostname) {
         Map<String, byte[]> files = files(machine, hostname);
+        // Only netplan matches interfaces by a pattern. Without this file, cloud-init uses DHCP on the first one.
+        files.remove("network-config");
         files.put("vendor-data", bytes(CLOCK));
         return FatDisk.of(LABEL, files);
     }
