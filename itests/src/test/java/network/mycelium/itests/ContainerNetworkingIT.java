@@ -58,8 +58,10 @@ class ContainerNetworkingIT {
         network = new ContainerNetwork(temp, NODES);
         outside = network.laboratory.add();
         network.push("busybox");
-        deploy("client", "shop", "'image':'busybox','command':['sleep','1000000']").ok();
-        deploy("client", "other", "'image':'busybox','command':['sleep','1000000']").ok();
+        deploy("client", "shop", "'image':'busybox','command':['sleep','1000000']")
+                .ok();
+        deploy("client", "other", "'image':'busybox','command':['sleep','1000000']")
+                .ok();
     }
 
     @AfterAll
@@ -123,14 +125,17 @@ class ContainerNetworkingIT {
     void a_published_port_reaches_all_replicas_from_outside_during_an_update() throws Exception {
         String web = "'ports':[{'port':8080,'target':7000,'published':8080}],'access':{'services':['nobody']},"
                 + "'update':{'windowSeconds':1},'environment':{'VERSION':'%d'}";
-        assertThat(deploy("web", "shop", server(REPLICAS, web.formatted(1))).ok().out())
+        assertThat(deploy("web", "shop", server(REPLICAS, web.formatted(1)))
+                        .ok()
+                        .out())
                 .contains("Each selected node publishes 8080.");
         for (int i = 0; i < NODES; i++) {
             InetSocketAddress node = published(i, 8080);
             eventually(() -> assertThat(fromOutside(node)).startsWith("web-"));
         }
         assertThat(service("web.shop").getJSONArray("ports")).containsExactly("8080->8080");
-        assertThat(deploy("second", "other", server(1, "'ports':[{'port':7000,'published':8080}]")).err())
+        assertThat(deploy("second", "other", server(1, "'ports':[{'port':7000,'published':8080}]"))
+                        .err())
                 .contains("second.other cannot publish port 8080, because web.shop does");
 
         try (var requests = new Requests(outside, published(0, 8080), "/", 10, SOON)) {
@@ -156,7 +161,8 @@ class ContainerNetworkingIT {
                     .ok();
             eventually(() -> assertThat(service("late.shop").getString("problem"))
                     .contains(": Cannot publish port 9090: Address already in use"));
-            eventually(() -> assertThat(network.nodes.get(last).send("node", "health").toString())
+            eventually(() -> assertThat(
+                            network.nodes.get(last).send("node", "health").toString())
                     .contains("Cannot publish port 9090"));
         }
         eventually(() -> assertThat(fromOutside(published(last, 9090))).isEqualTo("late-1"));
@@ -199,10 +205,12 @@ class ContainerNetworkingIT {
     @Test
     void a_service_document_stands_for_its_targets_until_it_is_removed() throws Exception {
         deploy("blue", "shop", server(1, "'labels':{'app':'site'}")).ok();
-        deploy("green", "shop", server(1, "'labels':{'app':'site'},'access':{'namespaces':['shop']}")).ok();
+        deploy("green", "shop", server(1, "'labels':{'app':'site'},'access':{'namespaces':['shop']}"))
+                .ok();
         String site = "'kind':'service','ports':['80:7000'],'endpoint':{'selection':'round-robin'},";
         deploy("site", "shop", site + "'selector':{'app':'site'}").ok();
-        deploy("alias", "shop", "'kind':'service','externalName':'blue.shop.svc.cluster.local'").ok();
+        deploy("alias", "shop", "'kind':'service','externalName':'blue.shop.svc.cluster.local'")
+                .ok();
 
         awaitBody("site", "blue-1");
         awaitBody("site", "green-1");
@@ -211,7 +219,9 @@ class ContainerNetworkingIT {
         assertThat(service("site.shop").getString("image")).isEqualTo("service for app=site");
         eventually(() -> get("other", "site.shop").ok());
         for (int i = 0; i < 4; i++) {
-            assertThat(get("other", "site.shop").ok().out()).as("green denies it").contains("blue-1");
+            assertThat(get("other", "site.shop").ok().out())
+                    .as("green denies it")
+                    .contains("blue-1");
         }
 
         deploy("site", "shop", site + "'targets':['missing']").ok();

@@ -30,9 +30,10 @@ class IpfsNamesIT {
             TestNetwork.direct(all.getFirst(), "ipfs");
             all.forEach(node -> TestNetwork.awaitActive(node, "ipfs"));
             NodeProcess writer = all.getLast();
-            await().atMost(SOON).untilAsserted(() -> assertThat(rows(writer, "network", "nodes"))
-                    .filteredOn(row -> row.getBoolean("alive"))
-                    .hasSize(3));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(rows(writer, "network", "nodes"))
+                            .filteredOn(row -> row.getBoolean("alive"))
+                            .hasSize(3));
             String name = rows(writer, "ipfs", "key", "gen", "site").getFirst().getString("name");
             publish(writer, "first");
             String backup = temp.resolve("backup").toString();
@@ -57,7 +58,8 @@ class IpfsNamesIT {
             awaitContent(restored, name, "second");
             publish(restored, "third");
             awaitContent(all.getFirst(), name, "third");
-            assertThat(rows(restored, "ipfs", "names").getFirst().getLong("sequence")).isEqualTo(2);
+            assertThat(rows(restored, "ipfs", "names").getFirst().getLong("sequence"))
+                    .isEqualTo(2);
         }
     }
 
@@ -79,7 +81,8 @@ class IpfsNamesIT {
             assertThat(node.send("ipfs", "cat", "/ipns/" + name).out().strip()).isEqualTo(text);
             assertThat(rows(node, "ipfs", "files", "ls")).hasSize(1);
             String path = "/" + rows(node, "ipfs", "files", "ls").getFirst().getString("name");
-            assertThat(node.send("ipfs", "files", "read", path).ok().out().strip()).isEqualTo("file");
+            assertThat(node.send("ipfs", "files", "read", path).ok().out().strip())
+                    .isEqualTo("file");
         });
     }
 }

@@ -80,14 +80,17 @@ class IpfsNamesPageIT {
         assertThat(run("cat ~/ipfs/mfs/site/index.html")).isEqualTo("hello");
         run("echo again | mycelium ipfs files write /site/index.html");
         assertThat(run("cat ~/ipfs/mfs/site/index.html")).isEqualTo("again");
-        assertThat(node.send("ipfs", "files", "rm", "/backup", "--recursive").err()).contains("--yes");
+        assertThat(node.send("ipfs", "files", "rm", "/backup", "--recursive").err())
+                .contains("--yes");
         assertThat(node.metric("mycelium_ipfs_mount_read_bytes_total")).isGreaterThan(large.length);
-        assertThat(TestNetwork.rows(node, "ipfs", "names").getFirst().getString("key")).isEqualTo("site");
+        assertThat(TestNetwork.rows(node, "ipfs", "names").getFirst().getString("key"))
+                .isEqualTo("site");
     }
 
     private void awaitMount() {
         TestNetwork.awaitActive(node, "ipfs");
-        await().atMost(TestNetwork.SOON).until(() -> node.send("node", "metrics").out().contains("ipfs_mount_"));
+        await().atMost(TestNetwork.SOON)
+                .until(() -> node.send("node", "metrics").out().contains("ipfs_mount_"));
     }
 
     private String run(String command) throws IOException, InterruptedException {
@@ -113,7 +116,9 @@ class IpfsNamesPageIT {
         environment.remove("JAVA_TOOL_OPTIONS");
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("%s ends", command).isTrue();
+            assertThat(process.waitFor(3, TimeUnit.MINUTES))
+                    .as("%s ends", command)
+                    .isTrue();
         } finally {
             process.destroyForcibly();
         }

@@ -43,12 +43,17 @@ class OneNodeReplicasIT {
     }
 
     private static String file(String name, String fields) throws IOException {
-        String document = "{'name': '%s', 'image': 'nginx', 'resources': {'memoryMiB': 24}, %s}".formatted(name, fields);
-        return Files.writeString(temp.resolve(name + ".json"), document.replace('\'', '"')).toString();
+        String document =
+                "{'name': '%s', 'image': 'nginx', 'resources': {'memoryMiB': 24}, %s}".formatted(name, fields);
+        return Files.writeString(temp.resolve(name + ".json"), document.replace('\'', '"'))
+                .toString();
     }
 
     private static String exec(String replica, String script) throws IOException {
-        return network.container("exec", replica, "--", "sh", "-c", script).ok().out().strip();
+        return network.container("exec", replica, "--", "sh", "-c", script)
+                .ok()
+                .out()
+                .strip();
     }
 
     private static void awaitServing(String deployment, String... names) {
@@ -62,11 +67,13 @@ class OneNodeReplicasIT {
     @Test
     void three_replicas_are_updated_with_no_failed_request_adopted_and_scaled() throws Exception {
         String web = file("web", "'replicas': 3, 'ports': [80], 'update': {'windowSeconds': 1}");
-        assertThat(network.container("deploy", "--file", web, "--dry-run").ok().out()).contains("3 replicas");
+        assertThat(network.container("deploy", "--file", web, "--dry-run").ok().out())
+                .contains("3 replicas");
         InetSocketAddress server = network.deploy("--file", web);
         awaitServing("web", "web-1", "web-2", "web-3");
         assertThat(exec("web/2", "hostname; echo second >/proc/1/fd/1")).isEqualTo("web-2");
-        await().atMost(SOON).until(() -> network.container("logs", "web/2").ok().out().contains("second"));
+        await().atMost(SOON)
+                .until(() -> network.container("logs", "web/2").ok().out().contains("second"));
         assertThat(network.container("logs", "web/3").ok().out()).doesNotContain("second");
 
         var requests = new Requests(network.host(0), server, "/who", 10, SOON);
@@ -108,13 +115,16 @@ class OneNodeReplicasIT {
 
         assertThat(exec("db/0", "echo $VERSION $(cat /data/name)")).isEqualTo("2 db-0");
         assertThat(exec("db/1", "echo $VERSION $(cat /data/name)")).isEqualTo("2 db-1");
-        assertThat(network.container("deploy", "--file", file("db", "'ports': [80]")).err()).contains("cannot change");
+        assertThat(network.container("deploy", "--file", file("db", "'ports': [80]"))
+                        .err())
+                .contains("cannot change");
         network.undeploy("db");
     }
 
     @Test
     void one_node_runs_110_replicas() throws Exception {
-        String many = file("many", "'replicas': 110, 'ports': [], 'command': ['sleep', '1000000'], 'stopSignal': 'KILL'");
+        String many =
+                file("many", "'replicas': 110, 'ports': [], 'command': ['sleep', '1000000'], 'stopSignal': 'KILL'");
 
         network.deploy("--file", many);
 

@@ -55,7 +55,8 @@ class ReplicasPageIT {
             network.cutPower(victim);
             awaitMoreWrites();
 
-            String failed = page.replace("birch", node).replace("replica 1 waits", "replica %d waits".formatted(ordinal));
+            String failed =
+                    page.replace("birch", node).replace("replica 1 waits", "replica %d waits".formatted(ordinal));
             assertThat(pages.run(blocks(failed).getLast())).isEmpty();
             assertStored(0);
 
@@ -89,19 +90,30 @@ class ReplicasPageIT {
                 .orElseThrow()
                 .getString("peer");
         Map<String, Object> writer = Map.of(
-                "name", "writer",
-                "image", "etcd",
-                "ports", List.of(),
-                "stopSignal", "KILL",
-                "command", List.of("sh", "-c", WRITER),
-                "placement", Map.of("prefer", List.of(Map.of("members", founder, "weight", 100))));
+                "name",
+                "writer",
+                "image",
+                "etcd",
+                "ports",
+                List.of(),
+                "stopSignal",
+                "KILL",
+                "command",
+                List.of("sh", "-c", WRITER),
+                "placement",
+                Map.of("prefer", List.of(Map.of("members", founder, "weight", 100))));
         Path file = Files.writeString(temp.resolve("writer.json"), new JSONObject(writer).toString());
         network.deploy("--file", file.toString());
         assertThat(network.holders("writer")).containsExactly(0);
     }
 
     private List<String> acknowledged() throws IOException {
-        return network.container("logs", "writer").ok().out().lines().filter(line -> line.startsWith("key/")).toList();
+        return network.container("logs", "writer")
+                .ok()
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("key/"))
+                .toList();
     }
 
     private void awaitMoreWrites() throws IOException {
@@ -112,7 +124,15 @@ class ReplicasPageIT {
     private void assertStored(int ordinal) throws IOException {
         List<String> acknowledged = acknowledged();
         String keys = network.container(
-                        "exec", "etcd/" + ordinal, "--", "etcdctl", "--command-timeout=60s", "get", "key/", "--prefix", "--keys-only")
+                        "exec",
+                        "etcd/" + ordinal,
+                        "--",
+                        "etcdctl",
+                        "--command-timeout=60s",
+                        "get",
+                        "key/",
+                        "--prefix",
+                        "--keys-only")
                 .ok()
                 .out();
         assertThat(keys.lines()).containsAll(acknowledged);

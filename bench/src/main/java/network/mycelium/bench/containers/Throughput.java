@@ -14,7 +14,8 @@ import network.mycelium.bench.libp2p.PeerProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 
 /// One connection that carries a large file out of a container: from its own address, from that of its service and a
-/// published port on the same node, and on another one. The last is compared with a stream of libp2p between two processes that do nothing
+/// published port on the same node, and on another one. The last is compared with a stream of libp2p between two
+/// processes that do nothing
 /// else.
 public final class Throughput {
     private static final int RUNS = 5;

@@ -55,7 +55,9 @@ public final class HttpCommands implements CommandGroup {
                                                 .orElse("read-only"),
                                         "The access level of the token")
                                 .option("--operator", "Grant full access and the right to sign with the node's key")
-                                .option("--namespaces NAMESPACE,...", "Allow only the commands on deployments in these namespaces")
+                                .option(
+                                        "--namespaces NAMESPACE,...",
+                                        "Allow only the commands on deployments in these namespaces")
                                 .option(
                                         "--ttl|--days DURATION",
                                         duration(ChronoUnit.DAYS)
@@ -93,7 +95,8 @@ public final class HttpCommands implements CommandGroup {
                 a.text("NAME"),
                 signs ? Access.FULL : Access.parse(a.text("--access")),
                 signs,
-                Optional.of(a.duration("--ttl")).filter(ttl -> !ttl.isZero()), namespaces);
+                Optional.of(a.duration("--ttl")).filter(ttl -> !ttl.isZero()),
+                namespaces);
         Map<String, Object> values = values(made.token());
         values.put("token", made.secret());
         return Table.single(values);
@@ -103,7 +106,10 @@ public final class HttpCommands implements CommandGroup {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", token.name());
         values.put("id", token.id());
-        values.put("access", (token.signs() ? "operator" : token.access().text()) + (token.namespaces().isEmpty() ? "" : " in " + String.join(",", token.namespaces())));
+        values.put(
+                "access",
+                (token.signs() ? "operator" : token.access().text())
+                        + (token.namespaces().isEmpty() ? "" : " in " + String.join(",", token.namespaces())));
         values.put("made", token.made());
         values.put("expires", token.expires());
         return values;

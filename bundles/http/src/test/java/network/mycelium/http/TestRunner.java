@@ -32,7 +32,8 @@ public final class TestRunner implements CommandRunner {
                                         .valued("--lines"),
                                 Command.of("change", "NAME", "Changes", 0, 1),
                                 Command.of("ping", "", "Pings", 0, 0),
-                                Command.of("sign", "[--within NAMESPACES]", "Signs", 0, 0).valued("--within")))
+                                Command.of("sign", "[--within NAMESPACES]", "Signs", 0, 0)
+                                        .valued("--within")))
                 .allow(Access.READ_ONLY, "look")
                 .allow(Access.LIMITED, "ping")
                 .usesKey("sign"));

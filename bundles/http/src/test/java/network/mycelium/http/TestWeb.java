@@ -56,12 +56,7 @@ public final class TestWeb implements AutoCloseable {
                 Optional.empty(),
                 maxConnections,
                 new AccessFilter(
-                        new Origins(List.of()),
-                        tokens,
-                        new FailedAttempts(() -> 0),
-                        false,
-                        paths,
-                        paths::isScoped));
+                        new Origins(List.of()), tokens, new FailedAttempts(() -> 0), false, paths, paths::isScoped));
     }
 
     public ServiceRegistration<?> serve(String pattern, Servlet servlet) {

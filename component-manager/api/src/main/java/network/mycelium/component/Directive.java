@@ -207,7 +207,7 @@ public record Directive(
         }
     }
 
-    /// How an instance's places lie to each other. 
+    /// How an instance's places lie to each other.
     ///
     /// @param label such as `zone`: members with the same value of it are as one place; empty: each node is one
     /// @param most how many may be at one place; 0: any, as evenly as it goes
@@ -230,7 +230,8 @@ public record Directive(
 
     /// Whether an instance stores data on its nodes. One that does runs only where its current data is.
     ///
-    /// @param homes the first owner of each replica's data, or the one that an operator chose; set when it is signed
+    /// @param homes the first owner of each replica's data, or the one that an operator chose; set
+    /// when it is signed
     public record State(Kind kind, List<Home> homes) {
         /// Of a directive that does not say. The component decides.
         public static final State UNDECLARED = of(Kind.UNDECLARED);

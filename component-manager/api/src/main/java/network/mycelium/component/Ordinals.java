@@ -19,7 +19,9 @@ public final class Ordinals {
     /// The directive of each ordinal from 0, or the given directive alone if it has another layout.
     public static List<Directive> expand(Directive directive) {
         return directive.spread().layout() == ReplicaLayout.ORDINALS
-                ? IntStream.range(0, directive.count()).mapToObj(ordinal -> of(directive, ordinal)).toList()
+                ? IntStream.range(0, directive.count())
+                        .mapToObj(ordinal -> of(directive, ordinal))
+                        .toList()
                 : List.of(directive);
     }
 
@@ -65,7 +67,8 @@ public final class Ordinals {
     public static boolean covers(Directive signed, String key) {
         String whole = signed.key();
         return signed.spread().layout() == ReplicaLayout.ORDINALS
-                ? key.startsWith(whole) && SUFFIX.matcher(key.substring(whole.length())).matches()
+                ? key.startsWith(whole)
+                        && SUFFIX.matcher(key.substring(whole.length())).matches()
                 : key.equals(whole);
     }
 }

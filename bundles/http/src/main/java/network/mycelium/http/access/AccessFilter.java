@@ -40,7 +40,12 @@ public final class AccessFilter extends HttpFilter {
     /// @param limited whether a path is that of a command for limited access
     /// @param scoped whether a path is that of a command that a token with namespaces may call
     public AccessFilter(
-            Origins origins, Tokens tokens, FailedAttempts attempts, boolean metricsOpen, Predicate<String> limited, Predicate<String> scoped) {
+            Origins origins,
+            Tokens tokens,
+            FailedAttempts attempts,
+            boolean metricsOpen,
+            Predicate<String> limited,
+            Predicate<String> scoped) {
         this.scoped = scoped;
         this.limited = limited;
         this.origins = origins;

@@ -1,7 +1,7 @@
 package network.mycelium.http.access;
 
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import network.mycelium.node.command.Access;
 
@@ -13,7 +13,14 @@ import network.mycelium.node.command.Access;
 /// @param expires empty: never
 /// @param namespaces the only ones whose deployments it may access; empty for no limit
 public record Token(
-        String id, String name, Access access, boolean signs, Instant made, Optional<Instant> expires, String hash, List<String> namespaces) {
+        String id,
+        String name,
+        Access access,
+        boolean signs,
+        Instant made,
+        Optional<Instant> expires,
+        String hash,
+        List<String> namespaces) {
     /// The option by which a command limits itself to namespaces. A token with namespaces can call no other command.
     public static final String SCOPE_OPTION = "--within";
 

@@ -14,7 +14,8 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.command.Access;
 
 /// The tokens on disk: a line each of id, access (`operator` if it signs), times in ISO 8601 (`-` for never), hash and
-/// name. The access of a token with namespaces ends in `@A,B`, which earlier versions refuse. A line that cannot be read is passed over, and kept.
+/// name. The access of a token with namespaces ends in `@A,B`, which earlier versions refuse. A line that cannot be
+/// read is passed over, and kept.
 final class TokenFile {
     private static final String HEAD = "mycelium http tokens 1";
 
@@ -60,12 +61,12 @@ final class TokenFile {
             String[] rights = parts[1].split("@", 2);
             List<String> namespaces = rights.length == 1 ? List.of() : List.of(rights[1].split(",", -1));
             if (!namespaces.stream().allMatch(namespace -> namespace.matches(Tokens.NAMESPACE))) {
-return Optional.empty();
-}
+                return Optional.empty();
+            }
             boolean signs = rights[0].equals(OPERATOR);
             Access access = signs ? Access.FULL : Access.parse(rights[0]);
-            return Optional.of(
-                    new Token(parts[0], parts[5], access, signs, Instant.parse(parts[2]), expires, parts[4], namespaces));
+            return Optional.of(new Token(
+                    parts[0], parts[5], access, signs, Instant.parse(parts[2]), expires, parts[4], namespaces));
         } catch (DateTimeException | IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -77,7 +78,8 @@ return Optional.empty();
             text.append(String.join(
                             " ",
                             token.id(),
-                            (token.signs() ? OPERATOR : token.access().text()) + (token.namespaces().isEmpty() ? "" : "@" + String.join(",", token.namespaces())),
+                            (token.signs() ? OPERATOR : token.access().text())
+                                    + (token.namespaces().isEmpty() ? "" : "@" + String.join(",", token.namespaces())),
                             token.made().toString(),
                             token.expires().map(Instant::toString).orElse("-"),
                             token.hash(),

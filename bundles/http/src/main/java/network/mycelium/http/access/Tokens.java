@@ -67,12 +67,14 @@ public final class Tokens {
     }
 
     /// @param namespaces see [Token#namespaces]
-    public synchronized Made make(String name, Access access, boolean signs, Optional<Duration> life, List<String> namespaces)
+    public synchronized Made make(
+            String name, Access access, boolean signs, Optional<Duration> life, List<String> namespaces)
             throws IOException {
         for (String namespace : namespaces) {
             if (!namespace.matches(NAMESPACE)) {
                 throw new IllegalArgumentException(
-                        "Invalid namespace \"%s\": expected lowercase letters, digits and hyphens.".formatted(namespace));
+                        "Invalid namespace \"%s\": expected lowercase letters, digits and hyphens."
+                                .formatted(namespace));
             }
         }
         if (!name.matches(NAME)) {
@@ -94,8 +96,8 @@ public final class Tokens {
         String secret = PREFIX + HexFormat.of().formatHex(bits);
         byte[] id = new byte[4];
         random.nextBytes(id);
-        var token =
-                new Token(HexFormat.of().formatHex(id), name, access, signs, now, life.map(now::plus), hash(secret), namespaces);
+        var token = new Token(
+                HexFormat.of().formatHex(id), name, access, signs, now, life.map(now::plus), hash(secret), namespaces);
         tokens.add(token);
         save(tokens);
         return new Made(token, secret);

@@ -113,7 +113,8 @@ public final class ApiServlet extends HttpServlet {
             Answer answer;
             var client = new ClientWatch(request);
             try (client) {
-                answer = runner.run(CommandRoutes.scoped(words, token.namespaces()), caller, route.reads() ? READING : CHANGING);
+                answer = runner.run(
+                        CommandRoutes.scoped(words, token.namespaces()), caller, route.reads() ? READING : CHANGING);
             }
             if (client.hasSpoken()) {
                 response.setHeader("Connection", "close");

@@ -1,6 +1,5 @@
 package network.mycelium.http.command;
 
-import network.mycelium.http.access.Token;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import network.mycelium.http.access.Token;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandList;

@@ -1,8 +1,8 @@
 package network.mycelium.http.command;
 
-import network.mycelium.http.access.Token;
 import java.util.Optional;
 import java.util.function.Predicate;
+import network.mycelium.http.access.Token;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandRunner;
 
@@ -24,7 +24,9 @@ public final class LimitedPaths implements Predicate<String> {
 
     /// Whether a path is that of a command that can be limited to namespaces.
     public boolean isScoped(String path) {
-        return route(path).filter(route -> route.command().valued().contains(Token.SCOPE_OPTION)).isPresent();
+        return route(path)
+                .filter(route -> route.command().valued().contains(Token.SCOPE_OPTION))
+                .isPresent();
     }
 
     private Optional<CommandRoutes.Route> route(String path) {

@@ -1,11 +1,11 @@
 package network.mycelium.http.command;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mycelium.http.TestRunner;
@@ -85,7 +85,8 @@ class ApiServletTest {
                 .secret();
         assertThat(web.get("/api/v1/test/look", tenant).statusCode()).isEqualTo(403);
         assertThat(web.get("/metrics", tenant).statusCode()).isEqualTo(403);
-        assertThat(web.post("/api/v1/test/sign", tenant, "{\"options\":{\"within\":\"bank\"}}").statusCode())
+        assertThat(web.post("/api/v1/test/sign", tenant, "{\"options\":{\"within\":\"bank\"}}")
+                        .statusCode())
                 .isEqualTo(400);
         assertThat(given.get()).isNull();
         assertThat(web.post("/api/v1/test/sign", tenant, "{}").statusCode()).isEqualTo(200);

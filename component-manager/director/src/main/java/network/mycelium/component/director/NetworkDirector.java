@@ -254,7 +254,9 @@ public final class NetworkDirector implements Director, ReconcileProgress {
                 ? holders(directive.key())
                 : List.<String>of();
         return holders.isEmpty()
-                ? instances.placed(directive).orElseGet(() -> explained(directive).replicas())
+                ? instances
+                        .placed(directive)
+                        .orElseGet(() -> explained(directive).replicas())
                 : Explanation.onePerNode(holders);
     }
 

@@ -56,7 +56,8 @@ public final class Pins {
     /// @throws IOException if a block cannot be had, is malformed or has an unknown codec, if there is no room,
     ///     or if a direct pin would replace a recursive one; nothing changes then
     public void add(Cid root, String name, boolean recursive, BlockSource source) throws IOException {
-        if (name.startsWith(INTERNAL) || references.pin(root).filter(Pins::isInternal).isPresent()) {
+        if (name.startsWith(INTERNAL)
+                || references.pin(root).filter(Pins::isInternal).isPresent()) {
             throw new IllegalArgumentException("The pin on %s or its name is reserved for the node.".formatted(root));
         }
         store(root, name, recursive, source);

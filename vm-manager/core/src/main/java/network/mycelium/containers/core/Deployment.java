@@ -109,7 +109,9 @@ public record Deployment(
     /// `NAME.NAMESPACE` outside of the default one. One stateful replica appends `.ORDINAL`.
     public String instance() {
         String whole = instance(name, namespace);
-        return replication.ordinal().isPresent() ? whole + "." + replication.ordinal().getAsInt() : whole;
+        return replication.ordinal().isPresent()
+                ? whole + "." + replication.ordinal().getAsInt()
+                : whole;
     }
 
     public static String instance(String name, String namespace) {

@@ -29,7 +29,7 @@ public final class PublishedPorts {
     private static boolean areApart(Placement one, Placement other) {
         Map<String, String> labels = other.labels();
         return one.labels().entrySet().stream()
-                .anyMatch(label -> !labels.getOrDefault(label.getKey(), label.getValue())
-                        .equals(label.getValue()));
+                .anyMatch(label ->
+                        !labels.getOrDefault(label.getKey(), label.getValue()).equals(label.getValue()));
     }
 }

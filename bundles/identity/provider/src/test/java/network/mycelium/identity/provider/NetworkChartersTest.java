@@ -1,6 +1,5 @@
 package network.mycelium.identity.provider;
 
-import network.mycelium.identity.Member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import network.mycelium.identity.Charters.Change;
 import network.mycelium.identity.Charters.Keep;
 import network.mycelium.identity.Charters.Proposal;
 import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
@@ -160,7 +160,8 @@ class NetworkChartersTest extends TestNodes {
         TestNode bob = joined(founder, "bob", Access.STANDARD);
         List<Member> before = founder.identity.members();
         bob.close();
-        String hash = founder.charters.propose(new Change.Close(), code(0)).charter().hash();
+        String hash =
+                founder.charters.propose(new Change.Close(), code(0)).charter().hash();
         List<Item> items = ExportedDocuments.items(founder.charters.export(hash));
         assertThat(items).hasSize(2);
         founder.close();

@@ -76,7 +76,9 @@ public final class NetworkCheck implements HealthCheck {
                             "check that they run and are reachable (`p2p peers`, `p2p connect`); run `network revoke` for one that is lost"));
         }
         nodes.stream().filter(node -> node.peer().equals(peer)).forEach(node -> here(node, problems));
-        there.directives().stream().flatMap(one -> Ordinals.expand(one).stream()).forEach(directive -> unplaced(there, directive, problems));
+        there.directives().stream()
+                .flatMap(one -> Ordinals.expand(one).stream())
+                .forEach(directive -> unplaced(there, directive, problems));
         there.ignored().stream()
                 // What one member reports must not make all others look unwell.
                 .filter(one -> !one.kind().equals("report"))

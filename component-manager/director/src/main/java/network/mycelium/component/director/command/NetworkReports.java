@@ -197,7 +197,9 @@ public final class NetworkReports implements CommandGroup {
         List<Director.NodeReport> nodes = all.nodes();
         Map<String, Member> members = new HashMap<>();
         identity.members().forEach(member -> members.put(member.peer().toString(), member));
-        for (Directive directive : all.directives().stream().flatMap(one -> Ordinals.expand(one).stream()).toList()) {
+        for (Directive directive : all.directives().stream()
+                .flatMap(one -> Ordinals.expand(one).stream())
+                .toList()) {
             List<String> placed = all.placement(directive);
             for (Director.NodeReport node : nodes) {
                 Optional<Director.Running> runs = node.components().stream()

@@ -37,7 +37,8 @@ public final class Explanation {
     public static Explanation of(
             Directive directive, Collection<Directive> given, Collection<LiveMember> living, StateView state) {
         List<Directive> all = new ArrayList<>(given);
-        all.removeIf(one -> Ordinals.signedKey(one).equals(directive.key()) || one.key().equals(directive.key()));
+        all.removeIf(one ->
+                Ordinals.signedKey(one).equals(directive.key()) || one.key().equals(directive.key()));
         if (!directive.instance().isEmpty()) {
             all.add(directive);
         }

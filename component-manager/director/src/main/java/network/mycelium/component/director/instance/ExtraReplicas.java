@@ -42,7 +42,8 @@ final class ExtraReplicas {
 
     /// All placed replicas, without those on nodes that cannot run the instance. Such a node keeps trying.
     int usable() {
-        return total + (int) sites.stream().filter(site -> site.unfit(key).isEmpty()).count();
+        return total
+                + (int) sites.stream().filter(site -> site.unfit(key).isEmpty()).count();
     }
 
     /// Whether these replicas make up for every node that has none, or cannot run the instance.

@@ -208,7 +208,9 @@ public final class InstanceDirection {
 
     /// In which waves an instance changes its settings. From any thread.
     public List<List<String>> waves(Directive directive) {
-        return directive.spread().layout() == ReplicaLayout.ORDINALS ? List.of() : rollouts.waves(Revisions.asVersions(directive));
+        return directive.spread().layout() == ReplicaLayout.ORDINALS
+                ? List.of()
+                : rollouts.waves(Revisions.asVersions(directive));
     }
 
     public void close() {

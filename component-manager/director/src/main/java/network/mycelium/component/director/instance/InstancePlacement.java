@@ -185,7 +185,8 @@ public final class InstancePlacement {
 
     /// Whether this directive is among those that were placed.
     boolean knows(Directive directive) {
-        List<Directive> placed = requests(directive.key()).stream().map(wish -> wish.directive).toList();
+        List<Directive> placed =
+                requests(directive.key()).stream().map(wish -> wish.directive).toList();
         return !placed.isEmpty() && placed.equals(Ordinals.expand(directive));
     }
 
@@ -222,8 +223,7 @@ public final class InstancePlacement {
     /// Whether it runs well wherever it should.
     public boolean isWellPlaced(String key) {
         PlacementRequest wish = wishes.get(key);
-        return wish == null
-                || wish.isPlaced() && wish.sites.stream().allMatch(site -> runsAll(wish, site));
+        return wish == null || wish.isPlaced() && wish.sites.stream().allMatch(site -> runsAll(wish, site));
     }
 
     private static boolean runsAll(PlacementRequest wish, Site site) {
@@ -238,14 +238,16 @@ public final class InstancePlacement {
         Site own = byPeer.get(peer);
         return own == null
                 || !own.isHealthy(key)
-                || wish.sites.stream().allMatch(site -> site == own || !site.unfit(key).isEmpty() || runsAll(wish, site));
+                || wish.sites.stream()
+                        .allMatch(site -> site == own || !site.unfit(key).isEmpty() || runsAll(wish, site));
     }
 
     /// Why the owner of an instance's data is not where the rest of its group is; empty if it is.
     Optional<String> separation(String key) {
         return Optional.ofNullable(wishes.get(key)).stream()
                 .flatMap(wish -> wish.sites.stream()
-                        .filter(site -> !groups.objection(wish.directive, site.member.peer()).isEmpty())
+                        .filter(site -> !groups.objection(wish.directive, site.member.peer())
+                                .isEmpty())
                         .map(site -> "%s has the data of %s, but %s."
                                 .formatted(site.member.member().name(), key, exclusion(wish.directive, site))))
                 .findFirst();

@@ -110,7 +110,9 @@ final class InstanceReports {
         boolean isLoaded =
                 component.filter(one -> one.state().equals(NodeState.ACTIVE)).isPresent();
         // Replicas on one node change in turn, so their time runs from the last progress.
-        String progress = ReplicaCounts.of(terms.settings()) > 1 ? health.map(Health::problem).orElse("") : "";
+        String progress = ReplicaCounts.of(terms.settings()) > 1
+                ? health.map(Health::problem).orElse("")
+                : "";
         long age = age(terms.component(), revision + progress);
         String state = !isLoaded && age > LOAD.toNanos()
                 ? NodeState.UNFIT

@@ -203,11 +203,16 @@ public final class LocalInstances {
             return;
         }
         Terms had = withoutFence(directive, held);
-        Map<String, String> settings = isOrdinal(directive) ? inTurn(directive, had) : rolledOut(directive, new HashSet<>(placed), isMine, view, had, part);
+        Map<String, String> settings = isOrdinal(directive)
+                ? inTurn(directive, had)
+                : rolledOut(directive, new HashSet<>(placed), isMine, view, had, part);
         boolean isMaintained = view.living().containsKey(view.self())
                 && view.living().get(view.self()).maintained();
         if (isMine && had != null) {
-            add(directive, ReplicaCounts.with(isMaintained ? had.settings() : settings, replicas(directive, view, had)), part);
+            add(
+                    directive,
+                    ReplicaCounts.with(isMaintained ? had.settings() : settings, replicas(directive, view, had)),
+                    part);
         } else if (isMine) {
             // What is missing begins at once.
             boolean isMove = pin.isEmpty() && placement.isServed(key);
@@ -215,7 +220,10 @@ public final class LocalInstances {
             boolean isOwner = pin.flatMap(data -> data.ownedBy(view.self())).isPresent();
             if ((!isMaintained || isOwner) && isSteady(key, isMove, view.nowMillis())) {
                 due.remove(key);
-                add(directive, ReplicaCounts.with(settings, placement.replicas(key).get(view.self())), part);
+                add(
+                        directive,
+                        ReplicaCounts.with(settings, placement.replicas(key).get(view.self())),
+                        part);
             }
         } else if (had != null && isExclusive) {
             // No other node takes over from this one, so there is nothing to wait for.

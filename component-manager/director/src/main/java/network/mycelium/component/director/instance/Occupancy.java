@@ -34,14 +34,18 @@ final class Occupancy {
     }
 
     private boolean isPlaceFull(Site site) {
-        return directive.spread().most() > 0 && around(site) >= directive.spread().most();
+        return directive.spread().most() > 0
+                && around(site) >= directive.spread().most();
     }
 
     /// Which limit [#admits] no further replica; empty if none.
     String limit(Site site) {
         if (isPlaceFull(site)) {
             return "%s=%s has %d already, the most"
-                    .formatted(directive.spread().label(), site.place(directive), directive.spread().most());
+                    .formatted(
+                            directive.spread().label(),
+                            site.place(directive),
+                            directive.spread().most());
         }
         return admits(site) ? "" : "has %d already, the most for one node".formatted(on(site));
     }

@@ -55,7 +55,8 @@ final class OrdinalRollout {
             course = "paused";
             return;
         }
-        Optional<Standing> failed = all.stream().filter(one -> !one.isOutdated() && one.hasFailed()).findFirst();
+        Optional<Standing> failed =
+                all.stream().filter(one -> !one.isOutdated() && one.hasFailed()).findFirst();
         // A rollback has no rollout, and proceeds whatever has failed.
         if (rollout.isPresent() && failed.isPresent()) {
             course += "; %s has failed".formatted(failed.get().directive().instance());
@@ -66,14 +67,18 @@ final class OrdinalRollout {
             due = keys(outdated.stream());
             return;
         }
-        Standing next = outdated.stream().filter(Standing::hasFailed).findFirst().orElse(outdated.getFirst());
+        Standing next =
+                outdated.stream().filter(Standing::hasFailed).findFirst().orElse(outdated.getFirst());
         Optional<Standing> awaited = all.stream()
                 .filter(one -> one != next && !one.isHealthy())
-                .filter(one -> !next.hasFailed() || (!one.isOutdated() && one.state().equals(NodeState.STARTING)))
+                .filter(one ->
+                        !next.hasFailed() || (!one.isOutdated() && one.state().equals(NodeState.STARTING)))
                 .findFirst();
-        long window = TimeUnit.SECONDS.toMillis(rollout.map(Rollout::windowSeconds).orElse(0));
+        long window =
+                TimeUnit.SECONDS.toMillis(rollout.map(Rollout::windowSeconds).orElse(0));
         if (awaited.isPresent()) {
-            course += "; waits until %s is healthy".formatted(awaited.get().directive().instance());
+            course += "; waits until %s is healthy"
+                    .formatted(awaited.get().directive().instance());
         } else if (healthySince.values().stream().allMatch(since -> nowMillis - since >= window)) {
             due = Set.of(next.directive().key());
         }

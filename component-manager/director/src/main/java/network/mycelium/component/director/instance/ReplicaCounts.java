@@ -29,7 +29,8 @@ final class ReplicaCounts {
         if (replicas > 1) {
             settings.keySet().stream()
                     .filter(key -> key.contains("~"))
-                    .forEach(key -> changed.put(key.substring(0, key.indexOf('/')) + SUFFIX, Integer.toString(replicas)));
+                    .forEach(key ->
+                            changed.put(key.substring(0, key.indexOf('/')) + SUFFIX, Integer.toString(replicas)));
         }
         return changed;
     }

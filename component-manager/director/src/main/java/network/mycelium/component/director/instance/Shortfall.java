@@ -52,7 +52,9 @@ public final class Shortfall {
         Optional<Pin> pin = state.pin(directive);
         List<String> reasons = new ArrayList<>();
         int missing = directive.count()
-                - placement.replicas(directive.key()).values().stream().mapToInt(Integer::intValue).sum();
+                - placement.replicas(directive.key()).values().stream()
+                        .mapToInt(Integer::intValue)
+                        .sum();
         ReplicaLayout layout = directive.spread().layout();
         for (Binding binding : pin.map(Pin::bindings).orElse(List.of())) {
             if (!placed.contains(binding.owner())) {
@@ -95,9 +97,13 @@ public final class Shortfall {
 
     private String others(List<String> placed) {
         List<String> reasons = network.living().values().stream()
-                .filter(one -> !placed.contains(one.peer()) || directive.spread().perNode() > 1)
+                .filter(one ->
+                        !placed.contains(one.peer()) || directive.spread().perNode() > 1)
                 .sorted(Comparator.comparing(one -> one.member().name()))
-                .map(one -> one.member().name() + " " + (placed.contains(one.peer()) ? placement.whyNoMore(directive.key(), one.peer()) : Explanation.why(directive, one, placement)))
+                .map(one -> one.member().name() + " "
+                        + (placed.contains(one.peer())
+                                ? placement.whyNoMore(directive.key(), one.peer())
+                                : Explanation.why(directive, one, placement)))
                 .toList();
         if (reasons.isEmpty()) {
             return "each node runs at most one, and %d of %d nodes are reachable"

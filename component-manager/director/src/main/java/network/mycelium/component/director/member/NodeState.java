@@ -227,8 +227,7 @@ public record NodeState(
                 .text(1, one.component())
                 .text(2, one.version())
                 .text(3, one.state())
-                .text(4, Texts.reason(one.problem(), reasonLength))
-                ;
+                .text(4, Texts.reason(one.problem(), reasonLength));
         return one.replicas() > 1 ? entry.varint(5, one.replicas()) : entry;
     }
 

@@ -73,12 +73,16 @@ public final class Homes {
     ///
     /// @param placement gives the nodes that one ordinal would be placed on now
     public static Directive assignOrdinals(
-            Directive directive, Optional<Directive> before, StateView view, Function<Directive, List<String>> placement) {
+            Directive directive,
+            Optional<Directive> before,
+            StateView view,
+            Function<Directive, List<String>> placement) {
         Directive carried = carried(directive, before);
         Map<Integer, Home> homes = new TreeMap<>();
         carried.state().homes().forEach(home -> homes.put(home.replica(), home));
         IntStream.range(0, carried.count()).forEach(ordinal -> {
-            Optional<Directive> old = before.filter(one -> ordinal < one.count()).map(one -> Ordinals.of(one, ordinal));
+            Optional<Directive> old =
+                    before.filter(one -> ordinal < one.count()).map(one -> Ordinals.of(one, ordinal));
             assign(Ordinals.of(carried, ordinal), old, view, placement, _ -> false)
                     .state()
                     .homes()
@@ -115,7 +119,10 @@ public final class Homes {
             if (!hasHome && (replica < 0 || replica >= directive.count())) {
                 throw new IllegalArgumentException(directive.key() + " has no such replica.");
             }
-            Home home = choose(Ordinals.of(directive, replica), view, 0, peer, empty).state().homes().getFirst();
+            Home home = choose(Ordinals.of(directive, replica), view, 0, peer, empty)
+                    .state()
+                    .homes()
+                    .getFirst();
             var chosen = new State(directive.state().kind(), List.of(renumbered(home, replica)));
             return carried(directive.with(chosen), Optional.of(directive));
         }

@@ -34,8 +34,7 @@ public final class NetworkStates implements InstanceStates {
     @Override
     public List<Located> copies() {
         StateView view = ledger.view();
-        Map<String, Directive> directives =
-                director.directives().stream()
+        Map<String, Directive> directives = director.directives().stream()
                 .flatMap(one -> Ordinals.expand(one).stream())
                 .collect(Collectors.toMap(Directive::key, Function.identity(), (first, _) -> first));
         Map<String, NodeReport> nodes =

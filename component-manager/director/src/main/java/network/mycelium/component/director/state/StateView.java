@@ -74,7 +74,8 @@ public final class StateView {
         }
         boolean replicated =
                 kind == Kind.UNDECLARED ? all.stream().anyMatch(Binding::replicated) : kind == Kind.REPLICATED;
-        int replicas = replicated || layout == ReplicaLayout.TOGETHER ? Math.min(1, directive.count()) : directive.count();
+        int replicas =
+                replicated || layout == ReplicaLayout.TOGETHER ? Math.min(1, directive.count()) : directive.count();
         List<Binding> wanted =
                 all.stream().filter(one -> one.replica() < replicas).toList();
         return Optional.of(new Pin(wanted, replicas - wanted.size(), replicated, held));

@@ -32,7 +32,10 @@ class OrdinalRolloutTest {
             }
         }
         rollout.look(ordinals, reports, seconds * 1000L);
-        return IntStream.range(0, 3).filter(i -> rollout.isDue(ordinals.get(i).key())).boxed().toList();
+        return IntStream.range(0, 3)
+                .filter(i -> rollout.isDue(ordinals.get(i).key()))
+                .boxed()
+                .toList();
     }
 
     @Test
@@ -43,7 +46,8 @@ class OrdinalRolloutTest {
         assertThat(due(update, 10, "old ACTIVE", "old ACTIVE", "new ACTIVE")).containsExactly(1);
         assertThat(due(update, 11, "", "old ACTIVE", "new ACTIVE")).isEmpty();
         assertThat(rollout.course()).isEqualTo("2 of 3 have changed; waits until db.0 is healthy");
-        assertThat(due(DB.with(UPDATE.paused(true)), 12, "old ACTIVE", "old ACTIVE", "new ACTIVE")).isEmpty();
+        assertThat(due(DB.with(UPDATE.paused(true)), 12, "old ACTIVE", "old ACTIVE", "new ACTIVE"))
+                .isEmpty();
     }
 
     @Test

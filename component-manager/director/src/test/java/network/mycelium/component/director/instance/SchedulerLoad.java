@@ -33,7 +33,10 @@ final class SchedulerLoad {
                 .flatMap(one -> Ordinals.expand(one).stream())
                 .toList();
         var first = new InstancePlacement(
-                directives, IntStream.range(0, nodes).mapToObj(node -> member(node, List.of())).toList());
+                directives,
+                IntStream.range(0, nodes)
+                        .mapToObj(node -> member(node, List.of()))
+                        .toList());
         living = IntStream.range(0, nodes)
                 .mapToObj(node -> member(node, running(first, Members.id(node))))
                 .toList();
@@ -47,7 +50,11 @@ final class SchedulerLoad {
         return directives.stream()
                 .filter(one -> placement.of(one.key()).contains(peer))
                 .map(one -> new Running(
-                        one.key(), Revisions.of(one.settings()), NodeState.ACTIVE, "", placement.replicas(one.key()).get(peer)))
+                        one.key(),
+                        Revisions.of(one.settings()),
+                        NodeState.ACTIVE,
+                        "",
+                        placement.replicas(one.key()).get(peer)))
                 .toList();
     }
 
@@ -60,7 +67,10 @@ final class SchedulerLoad {
 
     /// The replicas in the reports of all nodes.
     int reported() {
-        return living.stream().flatMap(one -> one.state().running().stream()).mapToInt(Running::replicas).sum();
+        return living.stream()
+                .flatMap(one -> one.state().running().stream())
+                .mapToInt(Running::replicas)
+                .sum();
     }
 
     /// Computes the placement and the part of the first node.

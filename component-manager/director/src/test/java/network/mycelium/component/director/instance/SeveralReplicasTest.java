@@ -103,7 +103,8 @@ class SeveralReplicasTest {
 
     @Test
     void the_replicas_without_a_node_are_explained() {
-        Directive limited = web(5).of("web", new Needs(300, 0, Map.of()), new Spread("", 0, 2, ReplicaLayout.SPREAD), List.of());
+        Directive limited =
+                web(5).of("web", new Needs(300, 0, Map.of()), new Spread("", 0, 2, ReplicaLayout.SPREAD), List.of());
         List<LiveMember> living = List.of(member(0, false), member(1, true));
         var placement = new InstancePlacement(List.of(limited), living);
 
@@ -130,7 +131,8 @@ class SeveralReplicasTest {
             var random = new Random(seed + run);
             var network = new SimulatedInstances(random, 2 + random.nextInt(4));
             network.directives = IntStream.range(0, 3)
-                    .mapToObj(i -> SimulatedInstances.stacked("s" + i, 1 + random.nextInt(12), 10, ReplicaLayout.SPREAD))
+                    .mapToObj(
+                            i -> SimulatedInstances.stacked("s" + i, 1 + random.nextInt(12), 10, ReplicaLayout.SPREAD))
                     .toList();
             network.disturb(60);
             network.mend();
@@ -172,7 +174,8 @@ class SeveralReplicasTest {
             List<LiveMember> living = new ArrayList<>();
             List<LiveMember> asOlderSees = new ArrayList<>();
             for (int node = 0; node < 3; node++) {
-                List<String> keys = Stream.concat(known.stream().map(Directive::key), Stream.of("containers/db." + node))
+                List<String> keys = Stream.concat(
+                                known.stream().map(Directive::key), Stream.of("containers/db." + node))
                         .filter(_ -> random.nextBoolean())
                         .toList();
                 int replicas = node == 0 ? 1 : 1 + random.nextInt(3);
@@ -184,12 +187,15 @@ class SeveralReplicasTest {
 
             var newer = new InstancePlacement(all, living);
             var older = new InstancePlacement(
-                    known.stream().map(one -> one.of(one.instance(), one.needs(), Spread.NODES, List.of())).toList(),
+                    known.stream()
+                            .map(one -> one.of(one.instance(), one.needs(), Spread.NODES, List.of()))
+                            .toList(),
                     asOlderSees);
 
             for (Directive one : known) {
                 assertThat(newer.of(one.key())).as("seed %d", seed + run).isEqualTo(older.of(one.key()));
-                assertThat(newer.replicas(one.key()).getOrDefault(Members.id(0), 0)).isLessThanOrEqualTo(1);
+                assertThat(newer.replicas(one.key()).getOrDefault(Members.id(0), 0))
+                        .isLessThanOrEqualTo(1);
             }
             assertThat(newer.of("containers/db")).doesNotContain(Members.id(0));
         }
@@ -204,7 +210,8 @@ class SeveralReplicasTest {
     @Test
     void a_report_carries_the_number_of_replicas_and_the_version_of_the_placement() {
         for (boolean legacy : new boolean[] {false, true}) {
-            NodeState state = member(0, legacy, running(List.of("containers/web"), 110)).state();
+            NodeState state =
+                    member(0, legacy, running(List.of("containers/web"), 110)).state();
 
             NodeState read = NodeState.parse(state.toBytes());
 

@@ -36,7 +36,8 @@ class StatefulReplicasTest {
     private static List<LiveMember> nodes(int... numbers) {
         return IntStream.of(numbers)
                 .mapToObj(number -> Members.heard(number, 0))
-                .map(one -> new LiveMember(one.member(), one.state().with(SimulatedInstances.OFFER), one.roles(), false, 0))
+                .map(one ->
+                        new LiveMember(one.member(), one.state().with(SimulatedInstances.OFFER), one.roles(), false, 0))
                 .toList();
     }
 
@@ -49,7 +50,9 @@ class StatefulReplicasTest {
     @Test
     void ordinals_are_spread_first_and_wait_for_the_node_with_their_data() {
         Directive db = signed(db(4), Optional.empty(), nodes(0, 1, 2));
-        assertThat(new InstancePlacement(List.of(db), nodes(0, 1, 2)).replicas("containers/db").values())
+        assertThat(new InstancePlacement(List.of(db), nodes(0, 1, 2))
+                        .replicas("containers/db")
+                        .values())
                 .containsExactlyInAnyOrder(2, 1, 1);
 
         List<LiveMember> others = nodes(0, 1, 2, 3).stream()
@@ -58,7 +61,8 @@ class StatefulReplicasTest {
         var placement = new InstancePlacement(List.of(db), others);
 
         assertThat(placement.of("containers/db.1")).isEmpty();
-        assertThat(placement.of("containers/db.0")).containsExactly(db.state().homes().getFirst().peer());
+        assertThat(placement.of("containers/db.0"))
+                .containsExactly(db.state().homes().getFirst().peer());
         assertThat(new Shortfall(db, placement, Members.view(0, true, 3, others), StateView.EMPTY).reasons())
                 .singleElement()
                 .asString()
@@ -80,12 +84,15 @@ class StatefulReplicasTest {
 
     private static List<String> documents(SimulatedInstances network) {
         return IntStream.range(0, 3)
-                .mapToObj(ordinal -> String.join("+", network.documents("db." + ordinal).values()))
+                .mapToObj(ordinal ->
+                        String.join("+", network.documents("db." + ordinal).values()))
                 .toList();
     }
 
     private static long healthy(SimulatedInstances network) {
-        return IntStream.range(0, 3).mapToLong(ordinal -> network.healthy("db." + ordinal)).sum();
+        return IntStream.range(0, 3)
+                .mapToLong(ordinal -> network.healthy("db." + ordinal))
+                .sum();
     }
 
     private SimulatedInstances running(int nodes) {
@@ -110,7 +117,8 @@ class StatefulReplicasTest {
             }
 
             assertThat(seen)
-                    .containsExactly(List.of("db", "db", "new"), List.of("db", "new", "new"), List.of("new", "new", "new"));
+                    .containsExactly(
+                            List.of("db", "db", "new"), List.of("db", "new", "new"), List.of("new", "new", "new"));
         }
     }
 
@@ -139,7 +147,8 @@ class StatefulReplicasTest {
 
         assertThat(new InstancePlacement(both, nodes(0, 1, 2)).replicas("containers/web"))
                 .isEqualTo(Map.of(Members.id(2), 3));
-        assertThat(new InstancePlacement(both, nodes(0, 1)).of("containers/web")).isEmpty();
+        assertThat(new InstancePlacement(both, nodes(0, 1)).of("containers/web"))
+                .isEmpty();
         assertThat(Explanation.of(sharing("web", 1, new Home(0, Members.id(0), 0, Start.NEW)), both, nodes(0, 1, 2))
                         .objections())
                 .singleElement()

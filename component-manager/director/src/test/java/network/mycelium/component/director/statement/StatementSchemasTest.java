@@ -95,13 +95,24 @@ class StatementSchemasTest {
     @Test
     void a_layout_is_read_back_and_has_a_value_of_once_that_older_versions_refuse() {
         var fenced = new Directive(
-                        "name", "", Selector.EVERY, 3, 0, Optional.empty(), Instant.MAX, 7, Instant.EPOCH, List.of(),
-                        Map.of(), Once.FENCED)
+                        "name",
+                        "",
+                        Selector.EVERY,
+                        3,
+                        0,
+                        Optional.empty(),
+                        Instant.MAX,
+                        7,
+                        Instant.EPOCH,
+                        List.of(),
+                        Map.of(),
+                        Once.FENCED)
                 .of("db", Needs.NONE, new Spread("zone", 2, 9, ReplicaLayout.ORDINALS), List.of())
                 .with(Directive.State.of(Directive.State.Kind.NONE));
         byte[] body = DirectiveCodec.body(fenced);
 
-        assertThat(DirectiveCodec.directive(new Statement("kind", "name/db", 7, Instant.EPOCH, Instant.MAX, body, List.of())))
+        assertThat(DirectiveCodec.directive(
+                        new Statement("kind", "name/db", 7, Instant.EPOCH, Instant.MAX, body, List.of())))
                 .contains(fenced);
         assertThat(body).containsSequence(12 << 3, 17);
         assertThatThrownBy(() -> DirectiveCodec.body(Ordinals.of(fenced, 0))).hasMessageContaining("signed whole");

@@ -38,11 +38,10 @@ public final class RamCommands implements CommandGroup {
                         "ram",
                         Command.named("status", "List the VMs of this node that are replicated to a standby")
                                 .access(Access.READ_ONLY)
-                                .answers(
-                                        "[guest, state, backup, epochs:integer, lag ms:number, changed bytes:integer,"
-                                                + " pause p50 ms:number, pause p95 ms:number, held p50 ms:number,"
-                                                + " held p99 ms:number, sent bytes:integer, throttle:number,"
-                                                + " pages, deployment]")
+                                .answers("[guest, state, backup, epochs:integer, lag ms:number, changed bytes:integer,"
+                                        + " pause p50 ms:number, pause p95 ms:number, held p50 ms:number,"
+                                        + " held p99 ms:number, sent bytes:integer, throttle:number,"
+                                        + " pages, deployment]")
                                 .runs(_ -> status()),
                         Command.named("copies", "List the standbys that this node keeps for VMs of other nodes")
                                 .alias("standbys")

@@ -83,7 +83,8 @@ public final class DirectoryEditor {
     private Entry flattened(Entry hamt) throws IOException {
         List<Link> links = reader.list(hamt.cid(), MAX_PLAIN_ENTRIES);
         long least = links.stream()
-                .mapToLong(link -> link.name().orElseThrow().length() + link.cid().bytes().length)
+                .mapToLong(
+                        link -> link.name().orElseThrow().length() + link.cid().bytes().length)
                 .sum();
         if (links.size() == MAX_PLAIN_ENTRIES || least > Profile.MAX_DIRECTORY) {
             return hamt;
@@ -177,7 +178,8 @@ public final class DirectoryEditor {
                 Slot slot = bucket.getValue();
                 String hex = Integer.toHexString(bucket.getKey()).toUpperCase(Locale.ROOT);
                 String prefix = "0".repeat(digits - hex.length()) + hex;
-                links.add(Link.of(slot.entry().cid(), prefix + slot.name(), slot.entry().total()));
+                links.add(Link.of(
+                        slot.entry().cid(), prefix + slot.name(), slot.entry().total()));
                 taken = taken.setBit(bucket.getKey());
             }
             byte[] field = taken.toByteArray();

@@ -86,8 +86,8 @@ public final class FileEditor {
     public void write(long offset, InputStream content) throws IOException {
         long gap = offset - file.size();
         if (gap > MAX_GAP) {
-            throw new IOException("The offset is %,d bytes beyond the end of the file; the limit is %,d."
-                    .formatted(gap, MAX_GAP));
+            throw new IOException(
+                    "The offset is %,d bytes beyond the end of the file; the limit is %,d.".formatted(gap, MAX_GAP));
         }
         if (gap > 0) {
             long[] left = {gap};
@@ -274,7 +274,9 @@ public final class FileEditor {
             this.content = data.data();
             for (Link link : node.links().links()) {
                 children.add(new Entry(
-                        link.cid(), data.sizes().get(children.size()), link.size().orElse(0)));
+                        link.cid(),
+                        data.sizes().get(children.size()),
+                        link.size().orElse(0)));
             }
         }
 

@@ -15,8 +15,8 @@ import network.mycelium.node.command.ValueType;
 
 /// The argument types and file checks that the `ipfs` commands share.
 final class Words {
-    static final ValueType CONTENT =
-            parsedBy((String text) -> Names.isNamed(text) ? text : ContentPath.parse(text).toString());
+    static final ValueType CONTENT = parsedBy((String text) ->
+            Names.isNamed(text) ? text : ContentPath.parse(text).toString());
     static final ValueType CID = parsedBy((String text) -> cid(text));
     static final String CONTENT_HELP = "A CID, or a path below one: CID/NAME, /ipfs/CID/NAME or /ipns/KEY/NAME";
 

@@ -53,8 +53,8 @@ final class FuseMount {
         requireDevice(Path.of("/dev/fuse"));
         Path library = library(LIBRARY_DIRECTORIES);
         Path self = Path.of("/proc/self");
-        var files = new IpfsFileSystem(
-                content, links, builder.errno(), (int) Files.getAttribute(self, "unix:uid"), (int)
+        var files =
+                new IpfsFileSystem(content, links, builder.errno(), (int) Files.getAttribute(self, "unix:uid"), (int)
                         Files.getAttribute(self, "unix:gid"));
         Fuse fuse = build(builder, files, library, scratch);
         try {
@@ -80,7 +80,8 @@ final class FuseMount {
         return switch (platform) {
             case "Linux amd64" -> new org.cryptomator.jfuse.linux.amd64.LinuxFuseBuilder();
             case "Linux aarch64" -> new org.cryptomator.jfuse.linux.aarch64.LinuxFuseBuilder();
-            default -> throw new IOException("Mounting requires Linux on amd64 or aarch64, not %s.".formatted(platform));
+            default ->
+                throw new IOException("Mounting requires Linux on amd64 or aarch64, not %s.".formatted(platform));
         };
     }
 
@@ -94,7 +95,8 @@ final class FuseMount {
 
     static Path library(List<String> directories) throws IOException {
         return directories.stream()
-                .flatMap(directory -> Stream.of(Path.of(directory, "libfuse3.so.4"), Path.of(directory, "libfuse3.so.3")))
+                .flatMap(directory ->
+                        Stream.of(Path.of(directory, "libfuse3.so.4"), Path.of(directory, "libfuse3.so.3")))
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .orElseThrow(() -> new IOException(
@@ -147,7 +149,8 @@ final class FuseMount {
         if (!Files.exists(table)) {
             return false;
         }
-        String escaped = directory.toString()
+        String escaped = directory
+                .toString()
                 .replace("\\", "\\134")
                 .replace(" ", "\\040")
                 .replace("\t", "\\011")
@@ -173,7 +176,8 @@ final class FuseMount {
 
     private static boolean run(List<String> failures, String... command) throws InterruptedIOException {
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             if (!process.waitFor(10, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 failures.add(command[0] + " timed out");

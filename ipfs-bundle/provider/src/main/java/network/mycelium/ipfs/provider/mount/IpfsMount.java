@@ -51,7 +51,10 @@ public final class IpfsMount implements CommandGroup, HealthCheck, MetricSource 
 
     @Activate
     public IpfsMount(
-            BundleContext context, @Reference IpfsNode node, @Reference MutableContent names, @Reference Stores stores) {
+            BundleContext context,
+            @Reference IpfsNode node,
+            @Reference MutableContent names,
+            @Reference Stores stores) {
         this(node, names, stores, context.getDataFile("libfuse").toPath());
     }
 

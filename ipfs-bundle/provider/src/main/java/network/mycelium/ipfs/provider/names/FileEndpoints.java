@@ -103,10 +103,14 @@ record FileEndpoints(FileService files) {
             for (Item item : FileService.list(reading, cid, path)) {
                 Optional<Stat> stat = isLong ? Optional.of(reading.stat(item.cid())) : Optional.empty();
                 all.add(Json.of(
-                        "Name", item.name(),
-                        "Type", stat.filter(Stat::isDirectory).isPresent() ? 1 : 0,
-                        "Size", stat.map(Stat::size).orElse(0L),
-                        "Hash", isLong ? call.text(item.cid()) : ""));
+                        "Name",
+                        item.name(),
+                        "Type",
+                        stat.filter(Stat::isDirectory).isPresent() ? 1 : 0,
+                        "Size",
+                        stat.map(Stat::size).orElse(0L),
+                        "Hash",
+                        isLong ? call.text(item.cid()) : ""));
             }
             return all;
         });
@@ -127,7 +131,8 @@ record FileEndpoints(FileService files) {
             if (mode != 0) {
                 fields.addAll(List.of("Mode", "%04o".formatted(mode)));
             }
-            stat.modified().ifPresent(time -> fields.addAll(List.of("Mtime", time.seconds(), "MtimeNsecs", time.nanos())));
+            stat.modified()
+                    .ifPresent(time -> fields.addAll(List.of("Mtime", time.seconds(), "MtimeNsecs", time.nanos())));
             if (withLocal) {
                 fields.addAll(locality(cid));
             }
@@ -221,7 +226,8 @@ record FileEndpoints(FileService files) {
 
     private void changeVersion(Call call) throws IOException {
         MfsPath path = MfsPath.parse(textOrRoot(call));
-        if (call.options().text("cid-version").isPresent() || call.options().text("hash").isPresent()) {
+        if (call.options().text("cid-version").isPresent()
+                || call.options().text("hash").isPresent()) {
             files.change(waiting(call), edit -> edit.changeVersion(path, version(call)));
         }
     }
@@ -229,7 +235,8 @@ record FileEndpoints(FileService files) {
     private void chmod(Call call) throws IOException {
         List<String> given = RpcValues.arguments(call, "mode", "path");
         files.change(
-                waiting(call), edit -> edit.describe(MfsPath.parse(given.getLast()), FileService.mode(given.getFirst())));
+                waiting(call),
+                edit -> edit.describe(MfsPath.parse(given.getLast()), FileService.mode(given.getFirst())));
     }
 
     private void touch(Call call) throws IOException {

@@ -200,7 +200,8 @@ final class FileService {
     /// Reads permissions in octal notation.
     static Metadata mode(String octal) {
         if (!octal.matches("0*[0-7]{1,4}")) {
-            throw new IllegalArgumentException("Invalid mode \"%s\": expected octal digits, as in 0644.".formatted(octal));
+            throw new IllegalArgumentException(
+                    "Invalid mode \"%s\": expected octal digits, as in 0644.".formatted(octal));
         }
         return new Metadata(OptionalInt.of(Integer.parseInt(octal, 8)), Optional.empty());
     }

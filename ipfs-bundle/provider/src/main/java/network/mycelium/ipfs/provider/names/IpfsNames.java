@@ -112,13 +112,13 @@ public final class IpfsNames implements MutableContent {
     @Override
     public Extensions extensions() {
         return new Extensions(
-                names,
-                Stream.of(
-                                new NameEndpoints(names).all(),
-                                new KeyEndpoints(names.keys()).all(),
-                                new FileEndpoints(files).all())
-                        .flatMap(List::stream)
-                        .toList())
+                        names,
+                        Stream.of(
+                                        new NameEndpoints(names).all(),
+                                        new KeyEndpoints(names.keys()).all(),
+                                        new FileEndpoints(files).all())
+                                .flatMap(List::stream)
+                                .toList())
                 .withFiles(this::addToFiles);
     }
 

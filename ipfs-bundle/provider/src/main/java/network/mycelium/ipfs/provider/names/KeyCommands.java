@@ -39,7 +39,10 @@ public final class KeyCommands implements CommandGroup {
         Command key = Command.named("key", "Manage the private keys of IPNS names")
                 .subcommand(Command.named("gen", "Create a key")
                         .argument("KEY", "A label for the key")
-                        .option("--type TYPE", ValueType.keyword("ed25519", "rsa").orElse("ed25519"), "The algorithm")
+                        .option(
+                                "--type TYPE",
+                                ValueType.keyword("ed25519", "rsa").orElse("ed25519"),
+                                "The algorithm")
                         .option("--size BITS", ValueType.integer(2_048, 8_192), "The size of an RSA key. Default: 2048")
                         .example("site")
                         .runs(this::generate))

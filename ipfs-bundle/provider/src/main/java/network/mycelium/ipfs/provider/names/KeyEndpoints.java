@@ -51,7 +51,8 @@ record KeyEndpoints(IpnsKeys keys) {
         Function<IpnsName, String> format = RpcValues.nameFormat(call);
         String label = RpcValues.arguments(call, "name").getFirst();
         String type = call.options().text("type").orElse("ed25519").toLowerCase(Locale.ROOT);
-        call.emit(describe(label, keys.generate(label, type, call.options().number("size")).name(), format));
+        call.emit(describe(
+                label, keys.generate(label, type, call.options().number("size")).name(), format));
     }
 
     private void list(Call call) throws IOException {
@@ -67,7 +68,8 @@ record KeyEndpoints(IpnsKeys keys) {
         Function<IpnsName, String> format = RpcValues.nameFormat(call);
         List<String> labels = RpcValues.arguments(call, "name", "newName");
         IpnsName name = keys.get(labels.getFirst()).name();
-        boolean replaced = keys.rename(labels.getFirst(), labels.getLast(), call.options().flag("force", false));
+        boolean replaced =
+                keys.rename(labels.getFirst(), labels.getLast(), call.options().flag("force", false));
         call.emit("Was", labels.getFirst(), "Now", labels.getLast(), "Id", format.apply(name), "Overwrite", replaced);
     }
 
@@ -119,8 +121,10 @@ record KeyEndpoints(IpnsKeys keys) {
     private void verify(Call call) throws IOException {
         String label = call.options().text("key").orElse(IpnsKeys.SELF);
         boolean isLabel = keys.list(false).containsKey(label);
-        Optional<IpnsPublicKey> inline = isLabel ? Optional.empty() : IpnsName.parse(label).inlineKey();
-        IpnsPublicKey key = inline.isPresent() ? inline.get() : keys.signer(label).publicKey();
+        Optional<IpnsPublicKey> inline =
+                isLabel ? Optional.empty() : IpnsName.parse(label).inlineKey();
+        IpnsPublicKey key =
+                inline.isPresent() ? inline.get() : keys.signer(label).publicKey();
         String signature = call.options()
                 .text("signature")
                 .orElseThrow(() -> new HttpException(400, "the option signature is required"));

@@ -62,8 +62,8 @@ public final class MfsCommands implements CommandGroup {
 
     @Override
     public CommandList commands() {
-        CommandBuilder command =
-                Command.named("files", "Read and change the network's mutable file system").access(Access.STANDARD);
+        CommandBuilder command = Command.named("files", "Read and change the network's mutable file system")
+                .access(Access.STANDARD);
         Stream.of(readCommands(), writeCommands(), entryCommands())
                 .flatMap(List::stream)
                 .forEach(command::subcommand);
@@ -184,7 +184,11 @@ public final class MfsCommands implements CommandGroup {
             items.sort(Comparator.comparing(Item::name));
             for (Item item : items) {
                 Stat stat = reading.stat(item.cid());
-                table.row(item.cid(), type(stat), stat.isDirectory() ? item.cumulative() : stat.size(), NameBytes.display(item.name()));
+                table.row(
+                        item.cid(),
+                        type(stat),
+                        stat.isDirectory() ? item.cumulative() : stat.size(),
+                        NameBytes.display(item.name()));
             }
             return table;
         });
@@ -216,7 +220,12 @@ public final class MfsCommands implements CommandGroup {
 
     private Object write(Arguments a) throws IOException {
         var how = new Write(
-                a.longNumber("--offset"), a.has("--create"), a.has("--parents"), a.has("--truncate"), 1, Optional.empty());
+                a.longNumber("--offset"),
+                a.has("--create"),
+                a.has("--parents"),
+                a.has("--truncate"),
+                1,
+                Optional.empty());
         files.write(path(a), a.input(), number(a, "--count"), how, waiting(a));
         return root();
     }

@@ -115,8 +115,7 @@ public final class NameCommands implements CommandGroup {
 
     private static Shown published(IpnsName name, IpnsRecord record) {
         String value = record.terms().value();
-        return new Shown(
-                "Published to %s: %s".formatted(name, value), Map.of("name", name.toString(), "value", value));
+        return new Shown("Published to %s: %s".formatted(name, value), Map.of("name", name.toString(), "value", value));
     }
 
     private Object resolve(Arguments a) throws IOException {
@@ -160,7 +159,9 @@ public final class NameCommands implements CommandGroup {
                     record.expires());
         }
         if (rest.size() > limit && !a.has("--json")) {
-            out.printf("%d more names follow with --after %s.%n", rest.size() - limit, rest.get(limit - 1).getKey());
+            out.printf(
+                    "%d more names follow with --after %s.%n",
+                    rest.size() - limit, rest.get(limit - 1).getKey());
         }
         return table;
     }

@@ -120,7 +120,13 @@ record NameEndpoints(NameService names) {
         Optional<IpnsName> name = call.options().text("verify").map(IpnsName::parse);
         if (name.isPresent()) {
             String reason = problem(record, name.get());
-            validation = Json.of("Valid", reason.isEmpty(), "Reason", reason, "Name", name.get().toString());
+            validation = Json.of(
+                    "Valid",
+                    reason.isEmpty(),
+                    "Reason",
+                    reason,
+                    "Name",
+                    name.get().toString());
         }
         call.emit(
                 "Entry",
@@ -187,7 +193,11 @@ record NameEndpoints(NameService names) {
 
     private void putName(Call call) throws IOException {
         IpnsName name = put(call);
-        call.emit("Name", name.toString(), "Value", names.require(name, Duration.ZERO).terms().value());
+        call.emit(
+                "Name",
+                name.toString(),
+                "Value",
+                names.require(name, Duration.ZERO).terms().value());
     }
 
     private void putValue(Call call) throws IOException {

@@ -258,7 +258,8 @@ final class NameService implements NameResolver {
                 }
             }
         } catch (StorageException e) {
-            throw new IOException("%s is published, but its old content stays pinned: %s".formatted(name, e.getMessage()), e);
+            throw new IOException(
+                    "%s is published, but its old content stays pinned: %s".formatted(name, e.getMessage()), e);
         } finally {
             pinning.writeLock().unlock();
         }

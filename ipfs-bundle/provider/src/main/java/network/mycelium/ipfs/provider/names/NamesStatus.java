@@ -61,11 +61,15 @@ public final class NamesStatus implements HealthCheck, MetricSource {
                     "the store of IPNS records is full",
                     "publish unused names with a short --lifetime, and remove their keys"));
         }
-        names.names().keys().active().forEach((label, key) -> records.newest(key.name())
-                .filter(_ -> records.valid(key.name()).isEmpty())
-                .ifPresent(record -> problems.add(new Problem(
-                        "the name of the key %s expired at %s, and was not renewed".formatted(label, record.expires()),
-                        "see `node log` for the cause, and publish it again"))));
+        names.names()
+                .keys()
+                .active()
+                .forEach((label, key) -> records.newest(key.name())
+                        .filter(_ -> records.valid(key.name()).isEmpty())
+                        .ifPresent(record -> problems.add(new Problem(
+                                "the name of the key %s expired at %s, and was not renewed"
+                                        .formatted(label, record.expires()),
+                                "see `node log` for the cause, and publish it again"))));
         String detail = "%d names".formatted(records.count());
         try {
             TreeVersion version = names.files().replica().current();
@@ -101,7 +105,10 @@ public final class NamesStatus implements HealthCheck, MetricSource {
     public List<Metric> read() {
         List<Metric> metrics = new ArrayList<>();
         metrics.add(metric(
-                "ipns_records", Type.GAUGE, "IPNS records on this node.", names.names().records().count()));
+                "ipns_records",
+                Type.GAUGE,
+                "IPNS records on this node.",
+                names.names().records().count()));
         metrics.add(metric(
                 "files_conflicts_total",
                 Type.COUNTER,
@@ -118,7 +125,10 @@ public final class NamesStatus implements HealthCheck, MetricSource {
     private boolean isUnreplicated() {
         try {
             VectorClock clock = names.files().replica().current().clock();
-            return names.membership().sync().filter(sync -> !sync.isReplicated(clock)).isPresent();
+            return names.membership()
+                    .sync()
+                    .filter(sync -> !sync.isReplicated(clock))
+                    .isPresent();
         } catch (IOException e) {
             // The health check reports the cause.
             return true;

@@ -86,11 +86,13 @@ public final class NetworkNames implements DrainParticipant {
     @Override
     public List<Remaining> remaining() {
         try {
-            if (!sync.hasAccess() || sync.isReplicated(names.files().replica().current().clock())) {
+            if (!sync.hasAccess()
+                    || sync.isReplicated(names.files().replica().current().clock())) {
                 return List.of();
             }
             sync.changed();
-            return List.of(new Remaining("ipfs files", !sync.hasPartners(), "has changes that no other reachable member stores"));
+            return List.of(new Remaining(
+                    "ipfs files", !sync.hasPartners(), "has changes that no other reachable member stores"));
         } catch (IOException e) {
             return List.of(new Remaining("ipfs files", true, e.getMessage()));
         }

@@ -75,7 +75,8 @@ final class RpcValues {
                     };
         }
         if (end == 0 || end < text.get().length()) {
-            throw new HttpException(400, "invalid %s \"%s\": expected a time such as 1h30m".formatted(option, text.get()));
+            throw new HttpException(
+                    400, "invalid %s \"%s\": expected a time such as 1h30m".formatted(option, text.get()));
         }
         return Duration.ofNanos((long) nanos);
     }

@@ -37,7 +37,8 @@ class FuseMountTest {
             String file = node.ipfs.add(new ByteArrayInputStream(data)).toString();
             for (int offset : new int[] {0, 700_000, 1_400_000, 5, 2_100_000, 700_005, 2_500_000}) {
                 byte[] expected = Arrays.copyOfRange(data, offset, Math.min(data.length, offset + 700_000));
-                assertThat(Arrays.mismatch(content.read(file, offset, 700_000), expected)).isEqualTo(-1);
+                assertThat(Arrays.mismatch(content.read(file, offset, 700_000), expected))
+                        .isEqualTo(-1);
             }
             assertThatThrownBy(() -> content.stat(".hidden")).isInstanceOf(NoSuchFileException.class);
         }

@@ -48,7 +48,8 @@ public final class MountBench {
                 first.ours(bench.read(files(mounted.resolve("large"))));
                 Metric.print(
                         List.of(
-                                bench.compare("cached read of 100 MB", mounted.resolve("large"), local.resolve("large")),
+                                bench.compare(
+                                        "cached read of 100 MB", mounted.resolve("large"), local.resolve("large")),
                                 bench.compare(
                                         "cached read of 2,000 files of 4 KiB",
                                         mounted.resolve("small"),

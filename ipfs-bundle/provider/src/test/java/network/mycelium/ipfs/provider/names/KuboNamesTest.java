@@ -96,7 +96,9 @@ class KuboNamesTest {
         Process process = builder.start();
         try {
             process.getOutputStream().close();
-            assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("%s ends", line).isTrue();
+            assertThat(process.waitFor(120, TimeUnit.SECONDS))
+                    .as("%s ends", line)
+                    .isTrue();
         } finally {
             process.destroyForcibly();
         }
@@ -108,7 +110,8 @@ class KuboNamesTest {
     }
 
     private Result ours(String line) throws Exception {
-        return run("--api /ip4/127.0.0.1/tcp/%d %s".formatted(access.api().orElseThrow().getPort(), line));
+        return run("--api /ip4/127.0.0.1/tcp/%d %s"
+                .formatted(access.api().orElseThrow().getPort(), line));
     }
 
     private void same(String lines) throws Exception {
@@ -167,7 +170,9 @@ class KuboNamesTest {
                 files write -t /a/old/file small
                 files ls -l /a/old""");
         // Kubo 0.40 ignores its profile for the root.
-        ours("files chcid --cid-version %d /".formatted(kubo("files stat /").ok().startsWith("Qm") ? 0 : 1)).ok();
+        ours("files chcid --cid-version %d /"
+                        .formatted(kubo("files stat /").ok().startsWith("Qm") ? 0 : 1))
+                .ok();
         same("files stat /");
         assertThat(differences).isEmpty();
 
@@ -181,7 +186,8 @@ class KuboNamesTest {
         assertThat(ours("files stat --with-local /a/small").ok()).contains("Size: 11", "100.00%");
         assertThat(ours("files stat /a/appended").ok()).contains("Size: 1500011", "(0750)", "14 Nov 2023");
         assertThat(ours("pin ls").ok()).isEmpty();
-        assertThat(ours("files read /a/appended").ok()).isEqualTo(kubo("files read /a/appended").ok());
+        assertThat(ours("files read /a/appended").ok())
+                .isEqualTo(kubo("files read /a/appended").ok());
     }
 
     @Test
@@ -215,13 +221,15 @@ class KuboNamesTest {
             kubo("key export -o key " + type).ok();
             kubo("key export -o pem --format pem-pkcs8-cleartext " + type).ok();
             assertThat(ours("key import %s key".formatted(type)).ok()).isEqualTo(name);
-            assertThat(ours("key import --format pem-pkcs8-cleartext pem-%s pem".formatted(type)).ok())
+            assertThat(ours("key import --format pem-pkcs8-cleartext pem-%s pem".formatted(type))
+                            .ok())
                     .isEqualTo(name);
             IpnsKey key = node.names.names().keys().get(type);
             assertThat(key.message()).isEqualTo(Files.readAllBytes(directory.resolve("key")));
             assertThat(key.pem()).isEqualTo(Files.readAllBytes(directory.resolve("pem")));
 
-            assertThat(ours("name publish --key %s --ttl 90s %s".formatted(type, cid)).ok())
+            assertThat(ours("name publish --key %s --ttl 90s %s".formatted(type, cid))
+                            .ok())
                     .isEqualTo("Published to %s: /ipfs/%s".formatted(name, cid));
             Files.writeString(directory.resolve("record"), ours("name get " + name).out, ISO_8859_1);
             assertThat(kubo("name inspect --verify %s record".formatted(name)).ok())
@@ -231,8 +239,11 @@ class KuboNamesTest {
             ours("repo gc").ok();
             assertThat(ours("cat /ipns/" + name).ok()).isEqualTo("hello");
             var terms = new Terms("/ipfs/bafkqaaa", 5, Duration.ofDays(1), Duration.ZERO, false);
-            Files.write(directory.resolve("newer"), IpnsRecord.sign(key, terms, Instant.now()).toBytes());
-            assertThat(kubo("name inspect --verify %s newer".formatted(name)).ok()).contains("Valid: true");
+            Files.write(
+                    directory.resolve("newer"),
+                    IpnsRecord.sign(key, terms, Instant.now()).toBytes());
+            assertThat(kubo("name inspect --verify %s newer".formatted(name)).ok())
+                    .contains("Valid: true");
             ours("name put %s newer".formatted(name)).ok();
             assertThat(ours("name put %s record".formatted(name)).errors).contains("must be greater");
             assertThat(ours("name resolve " + name).ok()).isEqualTo("/ipfs/bafkqaaa");
@@ -245,7 +256,9 @@ class KuboNamesTest {
         assertThat(ours("name resolve " + name).errors).contains("could not resolve name");
         ours("name publish -Q bafkqaaa").ok();
         assertThat(ours("name resolve").ok()).isEqualTo("/ipfs/bafkqaaa");
-        assertThat(ours("pin ls").ok()).as("no name points to the page any more").isEmpty();
+        assertThat(ours("pin ls").ok())
+                .as("no name points to the page any more")
+                .isEmpty();
         assertThat(ours("name publish --allow-delegated bafkqaaa").errors).contains("allow-delegated");
     }
 }

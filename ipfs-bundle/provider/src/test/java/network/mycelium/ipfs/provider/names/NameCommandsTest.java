@@ -85,7 +85,9 @@ class NameCommandsTest {
         List<Pin> pins = new ArrayList<>();
         node.node.ipfs.store().pins().forEach(pins::add);
         assertThat(pins).isEmpty();
-        assertThat(node.node.ipfs.unpin(node.names.files().replica().current().block().cid())).isFalse();
+        assertThat(node.node.ipfs.unpin(
+                        node.names.files().replica().current().block().cid()))
+                .isFalse();
 
         String cid = run("files flush /d");
         assertThatThrownBy(() -> run("files rm /d --yes")).hasMessageContaining("--recursive");
@@ -110,9 +112,13 @@ class NameCommandsTest {
                 ipfs.exchange(),
                 node.node.host,
                 node.names.extensions())) {
-            String url = "http://127.0.0.1:%d/ipns/%s".formatted(access.gateway().orElseThrow().getPort(), name);
+            String url = "http://127.0.0.1:%d/ipns/%s"
+                    .formatted(access.gateway().orElseThrow().getPort(), name);
             assertThat(get(url + "/page.txt")).asString(UTF_8).isEqualTo("hello");
-            assertThat(IpnsRecord.parse(get(url + "?format=ipns-record")).verify(name).sequence()).isZero();
+            assertThat(IpnsRecord.parse(get(url + "?format=ipns-record"))
+                            .verify(name)
+                            .sequence())
+                    .isZero();
         }
     }
 
@@ -140,7 +146,8 @@ class NameCommandsTest {
         assertThat(json(new NameCommands(node.node.ipfs, node.names), "names")).contains(name, "site", "valid");
         assertThatThrownBy(() -> run("name publish bafkqaaa --key site --sequence 1"))
                 .hasMessageContaining("must be greater");
-        assertThatThrownBy(() -> run("name publish /ipns/%s/none".formatted(name))).hasMessageContaining("none");
+        assertThatThrownBy(() -> run("name publish /ipns/%s/none".formatted(name)))
+                .hasMessageContaining("none");
         assertThat(new NamesStatus(node.names).look().problems()).isEmpty();
 
         Path key = directory.resolve("key");

@@ -110,7 +110,14 @@ class NameReplicationTest {
                 .names()
                 .publish(
                         new Publication(
-                                "site", path, Duration.ofDays(1), Duration.ZERO, OptionalLong.empty(), true, true, false),
+                                "site",
+                                path,
+                                Duration.ofDays(1),
+                                Duration.ZERO,
+                                OptionalLong.empty(),
+                                true,
+                                true,
+                                false),
                         FLUSH.timeout());
     }
 
@@ -155,7 +162,8 @@ class NameReplicationTest {
                 .hasMessageContaining("only on this node");
         var status = new NamesStatus(full.names);
         await().atMost(Duration.ofSeconds(90))
-                .untilAsserted(() -> assertThat(status.look().problems().toString()).contains("No space"));
+                .untilAsserted(
+                        () -> assertThat(status.look().problems().toString()).contains("No space"));
         assertThat(full.read("/small")).isEqualTo("fits");
 
         ann.names.files().change(FLUSH, edit -> edit.remove(MfsPath.parse("/large"), false, false));

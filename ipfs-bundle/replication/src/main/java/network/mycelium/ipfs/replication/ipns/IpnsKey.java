@@ -75,7 +75,8 @@ public final class IpnsKey {
             }
             byte[] encoded = pair.getPublic().getEncoded();
             byte[] point = Arrays.copyOfRange(encoded, IpnsPublicKey.ED25519_HEADER.length() / 2, encoded.length);
-            byte[] secret = ByteBuffer.allocate(2 * SEED_BYTES).put(seed).put(point).array();
+            byte[] secret =
+                    ByteBuffer.allocate(2 * SEED_BYTES).put(seed).put(point).array();
             return new IpnsKey(new IpnsPublicKey(IpnsPublicKey.ED25519, point), secret, pair.getPrivate());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Ed25519 is not available", e);

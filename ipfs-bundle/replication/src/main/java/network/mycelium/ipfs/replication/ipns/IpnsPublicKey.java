@@ -71,7 +71,8 @@ public final class IpnsPublicKey {
     /// @throws IllegalArgumentException if the key is not a valid Ed25519, RSA or ECDSA key
     public boolean verify(byte[] message, byte[] signature) {
         if (type != ED25519 && type != RSA && type != ECDSA) {
-            throw new IllegalArgumentException("Unsupported key type %d: expected Ed25519, RSA or ECDSA.".formatted(type));
+            throw new IllegalArgumentException(
+                    "Unsupported key type %d: expected Ed25519, RSA or ECDSA.".formatted(type));
         }
         byte[] encoded = type == ED25519 ? IpnsKey.withHeader(ED25519_HEADER, data) : data;
         try {

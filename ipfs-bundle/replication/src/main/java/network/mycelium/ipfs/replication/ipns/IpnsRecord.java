@@ -69,12 +69,18 @@ public final class IpnsRecord implements Comparable<IpnsRecord> {
         byte[] value = terms.value().getBytes(UTF_8);
         byte[] validity = now.plus(terms.lifetime()).toString().getBytes(UTF_8);
         byte[] data = DagCbor.encode(new Ipld.Fields(Map.of(
-                "Value", new Ipld.Bytes(value),
-                "Validity", new Ipld.Bytes(validity),
-                "ValidityType", new Ipld.Int(0),
-                "Sequence", new Ipld.Int(new BigInteger(Long.toUnsignedString(terms.sequence()))),
-                "TTL", new Ipld.Int(terms.ttl().toNanos()),
-                LIFETIME, new Ipld.Int(terms.lifetime().toNanos()))));
+                "Value",
+                new Ipld.Bytes(value),
+                "Validity",
+                new Ipld.Bytes(validity),
+                "ValidityType",
+                new Ipld.Int(0),
+                "Sequence",
+                new Ipld.Int(new BigInteger(Long.toUnsignedString(terms.sequence()))),
+                "TTL",
+                new Ipld.Int(terms.ttl().toNanos()),
+                LIFETIME,
+                new Ipld.Int(terms.lifetime().toNanos()))));
         var out = new ProtoWriter();
         if (terms.hasV1()) {
             out.bytes(VALUE, value)
@@ -87,7 +93,9 @@ public final class IpnsRecord implements Comparable<IpnsRecord> {
         if (key.name().inlineKey().isEmpty()) {
             out.bytes(PUBLIC_KEY, key.publicKey().message());
         }
-        return parse(out.bytes(SIGNATURE_V2, key.sign(signed(data))).bytes(DATA, data).toBytes());
+        return parse(out.bytes(SIGNATURE_V2, key.sign(signed(data)))
+                .bytes(DATA, data)
+                .toBytes());
     }
 
     private static byte[] signed(byte[] data) {
@@ -187,10 +195,21 @@ public final class IpnsRecord implements Comparable<IpnsRecord> {
         }
         if (terms.hasV1()) {
             Ipld signed = DagCbor.decode(data);
-            Map.of(VALUE, "Value", VALIDITY, "Validity", VALIDITY_TYPE, "ValidityType", SEQUENCE, "Sequence", TTL, "TTL")
+            Map.of(
+                            VALUE,
+                            "Value",
+                            VALIDITY,
+                            "Validity",
+                            VALIDITY_TYPE,
+                            "ValidityType",
+                            SEQUENCE,
+                            "Sequence",
+                            TTL,
+                            "TTL")
                     .forEach((number, field) -> {
                         Ipld absent = number == VALUE ? new Ipld.Bytes(new byte[0]) : new Ipld.Int(0);
-                        if (!fields.getOrDefault(number, absent).equals(signed.at(field).orElse(absent))) {
+                        if (!fields.getOrDefault(number, absent)
+                                .equals(signed.at(field).orElse(absent))) {
                             throw invalid("its unsigned copy of %s differs from the signed one".formatted(field));
                         }
                     });

@@ -106,7 +106,8 @@ public final class IpnsRecords {
                 continue;
             }
             boolean isValid = record.expires().isAfter(now);
-            int growth = record.size() - newest(one.getKey()).map(IpnsRecord::size).orElse(0);
+            int growth =
+                    record.size() - newest(one.getKey()).map(IpnsRecord::size).orElse(0);
             while (isValid && size + growth > limit && old.hasNext()) {
                 Map.Entry<IpnsName, IpnsRecord> victim = old.next();
                 if (!victim.getValue().expires().isAfter(now) && !offered.containsKey(victim.getKey())) {
@@ -170,9 +171,7 @@ public final class IpnsRecords {
             sequence = old.get().sequence() + 1;
         }
         IpnsRecord record = IpnsRecord.sign(
-                key,
-                new Terms(terms.value(), sequence, terms.lifetime(), terms.ttl(), terms.hasV1()),
-                clock.instant());
+                key, new Terms(terms.value(), sequence, terms.lifetime(), terms.ttl(), terms.hasV1()), clock.instant());
         store(Map.of(key.name(), record));
         return record;
     }
@@ -184,7 +183,8 @@ public final class IpnsRecords {
     public synchronized boolean renew(IpnsKey key) throws IOException {
         Instant now = clock.instant();
         Optional<IpnsRecord> due = newest(key.name())
-                .filter(record -> now.plus(record.terms().lifetime().dividedBy(2)).isAfter(record.expires()));
+                .filter(record ->
+                        now.plus(record.terms().lifetime().dividedBy(2)).isAfter(record.expires()));
         return due.isPresent()
                 && store(Map.of(key.name(), IpnsRecord.sign(key, due.get().terms(), now)));
     }

@@ -69,7 +69,9 @@ final class DottedTree {
     }
 
     private Optional<Cid> listed(Node node, String name) throws IOException {
-        return node.isUniform() ? Optional.empty() : reader.find(node.dots(), name).map(Link::cid);
+        return node.isUniform()
+                ? Optional.empty()
+                : reader.find(node.dots(), name).map(Link::cid);
     }
 
     Optional<Node> child(Node directory, String name) throws IOException {
@@ -78,7 +80,8 @@ final class DottedTree {
             return Optional.empty();
         }
         Optional<Cid> dots = listed(directory, ENTRY + name);
-        return Optional.of(node(link.get(), dots.isPresent() ? dots.get() : dot(directory).cid()));
+        return Optional.of(
+                node(link.get(), dots.isPresent() ? dots.get() : dot(directory).cid()));
     }
 
     Map<String, Node> children(Node directory) throws IOException {

@@ -63,7 +63,8 @@ public final class TreeEdit {
     private Optional<Node> find(MfsPath path) throws IOException {
         Optional<Node> at = Optional.of(root);
         for (int i = 0; i < path.names().size() && at.isPresent(); i++) {
-            at = tree.child(requireDirectory(at.get(), path.prefix(i)), path.names().get(i));
+            at = tree.child(
+                    requireDirectory(at.get(), path.prefix(i)), path.names().get(i));
         }
         return at;
     }

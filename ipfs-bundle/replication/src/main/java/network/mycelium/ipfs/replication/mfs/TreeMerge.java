@@ -102,7 +102,8 @@ final class TreeMerge {
     /// @param a null if the left side lacks the name, and `b` if the right side does
     private List<Node> entries(Node a, Node b, String path, int depth) throws IOException {
         if (a == null || b == null) {
-            return (a == null ? unseen(b, left.clock()) : unseen(a, right.clock())).stream().toList();
+            return (a == null ? unseen(b, left.clock()) : unseen(a, right.clock()))
+                    .stream().toList();
         }
         if (a.cid().equals(b.cid()) && (a.dots().equals(b.dots()) || (a.isUniform() && b.isUniform()))) {
             return List.of(newer(a, tree.dot(a), b, tree.dot(b)));

@@ -98,8 +98,8 @@ public final class NameSync {
                 PROTOCOL,
                 rpc.server(this::respond)
                         .limitStreamsPerPeer(16)
-                        .onInvalidRequest(
-                                why -> NamesResponse.newBuilder().setProblem(why).build()));
+                        .onInvalidRequest(why ->
+                                NamesResponse.newBuilder().setProblem(why).build()));
         this.listener = view.listen(() -> loop.wakeSpaced(Duration.ofSeconds(2)));
     }
 
@@ -176,8 +176,8 @@ public final class NameSync {
 
     private void store(List<NamedRecord> received) throws IOException {
         Map<IpnsName, IpnsRecord> offered = new HashMap<>();
-        received.forEach(one ->
-                offered.put(name(one.getName()), IpnsRecord.parse(one.getRecord().toByteArray())));
+        received.forEach(one -> offered.put(
+                name(one.getName()), IpnsRecord.parse(one.getRecord().toByteArray())));
         if (records.offer(offered)) {
             changed();
         }
@@ -230,8 +230,8 @@ public final class NameSync {
     /// Exchanges the versions of the file system with a peer, and fetches its newer records.
     void compare(PeerId peer) throws IOException {
         ByteString digests = ByteString.copyFrom(records.digests());
-        NamesResponse page =
-                call(peer, NamesRequest.newBuilder().setVersion(currentVersion()).setDigests(digests));
+        NamesResponse page = call(
+                peer, NamesRequest.newBuilder().setVersion(currentVersion()).setDigests(digests));
         // The limit ends a list that a faulty peer continues forever.
         for (int left = 1_000; left > 0 && page.getMore() && page.getRecordsCount() > 0; left--) {
             ByteString last = page.getRecordsList().getLast().getName();
@@ -263,8 +263,10 @@ public final class NameSync {
         changed();
         return partners.confirm(
                 peer -> {
-                    NamesResponse response = call(peer, NamesRequest.newBuilder().setName(named(name, record)));
-                    if (response.getRecordsCount() == 0 || !response.getProblem().isEmpty()) {
+                    NamesResponse response =
+                            call(peer, NamesRequest.newBuilder().setName(named(name, record)));
+                    if (response.getRecordsCount() == 0
+                            || !response.getProblem().isEmpty()) {
                         throw new IOException(response.getProblem());
                     }
                     return OptionalLong.empty();
@@ -282,7 +284,9 @@ public final class NameSync {
                 peer -> {
                     NamesResponse response = call(
                             peer,
-                            NamesRequest.newBuilder().setVersion(currentVersion()).setWait(true));
+                            NamesRequest.newBuilder()
+                                    .setVersion(currentVersion())
+                                    .setWait(true));
                     if (!response.getVersion().isEmpty()
                             && TreeVersion.parse(response.getVersion().toByteArray())
                                     .clock()

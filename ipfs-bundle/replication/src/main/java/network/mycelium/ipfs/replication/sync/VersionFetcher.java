@@ -102,7 +102,8 @@ final class VersionFetcher {
     }
 
     private synchronized Optional<TreeVersion> take(Fetch fetch) {
-        Optional<TreeVersion> next = fetch.next.filter(_ -> !Thread.currentThread().isInterrupted());
+        Optional<TreeVersion> next =
+                fetch.next.filter(_ -> !Thread.currentThread().isInterrupted());
         fetch.next = Optional.empty();
         fetch.isRunning = next.isPresent();
         return next;

@@ -21,7 +21,8 @@ class IpnsRecordTest {
 
     @Test
     void a_record_verifies_only_for_its_name() {
-        IpnsRecord record = IpnsRecord.parse(IpnsRecord.sign(KEY, terms(7, false), NOW).toBytes());
+        IpnsRecord record =
+                IpnsRecord.parse(IpnsRecord.sign(KEY, terms(7, false), NOW).toBytes());
         assertThat(record.verify(KEY.name()).terms()).isEqualTo(terms(7, false));
         assertThat(record.expires()).isEqualTo(NOW.plusSeconds(3_600));
         IpnsName other = IpnsKey.ed25519("o".repeat(32).getBytes(UTF_8)).name();

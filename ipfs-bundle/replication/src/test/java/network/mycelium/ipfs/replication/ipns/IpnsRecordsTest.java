@@ -29,7 +29,9 @@ class IpnsRecordsTest {
         b.now = b.now.plus(Duration.ofHours(3));
         b.restart();
         b.pull(a);
-        assertThat(b.resolve("site")).as("the expired record still bars the older one").isEmpty();
+        assertThat(b.resolve("site"))
+                .as("the expired record still bars the older one")
+                .isEmpty();
         assertThat(b.records.renew(KEY)).isTrue();
         assertThat(b.resolve("site")).contains("two");
     }

@@ -38,7 +38,9 @@ class NameDurabilityTest {
 
         @Override
         protected Set<String> read(SimulatedRecords node) {
-            return node.records.all().values().stream().map(SimulatedRecords::value).collect(Collectors.toSet());
+            return node.records.all().values().stream()
+                    .map(SimulatedRecords::value)
+                    .collect(Collectors.toSet());
         }
     }
 }

@@ -36,7 +36,9 @@ final class SimulatedRecords {
                 Map.of(
                         "first", _ -> disk.isEmpty() ? next : disk.firstKey(),
                         "next", _ -> next,
-                        "read", a -> List.copyOf(disk.tailMap((Long) a.getFirst()).values()),
+                        "read",
+                                a -> List.copyOf(
+                                        disk.tailMap((Long) a.getFirst()).values()),
                         "append", a -> append(a.getFirst() instanceof List<?> many ? many : List.of(a.getFirst())),
                         "truncateBefore", a -> disk.keySet().removeIf(index -> index < (Long) a.getFirst()))));
     }

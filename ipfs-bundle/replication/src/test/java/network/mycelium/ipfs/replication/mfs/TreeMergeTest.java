@@ -168,6 +168,8 @@ class TreeMergeTest {
     }
 
     private static String path(Random random) {
-        return random.ints(1 + random.nextInt(3), 0, 3).mapToObj(name -> "/" + name).collect(Collectors.joining());
+        return random.ints(1 + random.nextInt(3), 0, 3)
+                .mapToObj(name -> "/" + name)
+                .collect(Collectors.joining());
     }
 }

@@ -55,7 +55,8 @@ public final class Admission implements DocumentAdmission {
     List<Deployment> members(String namespace) {
         return signed().entrySet().stream()
                 .filter(each -> each.getValue().namespace().equals(namespace))
-                .sorted(Map.Entry.comparingByKey(Comparator.comparing(Directive::issued).thenComparing(Directive::key)))
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparing(Directive::issued).thenComparing(Directive::key)))
                 .map(each -> each.getKey().rollout().isEmpty()
                         ? each.getValue()
                         : directives.standing(each.getKey()).deployment())
@@ -103,7 +104,9 @@ public final class Admission implements DocumentAdmission {
             planned.forEach(each -> graph.deployments().put(each.instance(), each));
             graph.deployments().put(deployment.instance(), deployment);
             graph.cycle(deployment.instance())
-                    .or(() -> deployment.dependsOn().stream().flatMap(each -> graph.mismatch(each).stream()).findFirst())
+                    .or(() -> deployment.dependsOn().stream()
+                            .flatMap(each -> graph.mismatch(each).stream())
+                            .findFirst())
                     .ifPresent(why -> {
                         throw new IllegalArgumentException("dependsOn: %s.".formatted(why));
                     });
@@ -111,15 +114,22 @@ public final class Admission implements DocumentAdmission {
         tenants.quota(deployment.namespace())
                 .flatMap(quota -> refusal(quota, members(deployment.namespace(), planned), deployment))
                 .ifPresent(why -> {
-                    throw new IllegalArgumentException("%s is refused: %s. See `container namespaces`.".formatted(deployment.instance(), why));
+                    throw new IllegalArgumentException(
+                            "%s is refused: %s. See `container namespaces`.".formatted(deployment.instance(), why));
                 });
     }
 
     /// A change that needs nothing more is accepted, so that a namespace above its quota can shrink.
     static Optional<String> refusal(Quota quota, List<Deployment> members, Deployment wanted) {
         boolean shrinks = TenantRules.violations(wanted, quota).isEmpty()
-                && members.stream().anyMatch(old -> old.key().equals(wanted.key()) && QuotaLedger.isWithin(quota, wanted, old));
-        List<Deployment> all = Stream.concat(members.stream().filter(each -> !each.key().equals(wanted.key())), Stream.of(wanted)).toList();
-        return new QuotaLedger(quota, all).grant(wanted).map(QuotaLedger.Grant::reason).filter(why -> !why.isEmpty() && !shrinks);
+                && members.stream()
+                        .anyMatch(old -> old.key().equals(wanted.key()) && QuotaLedger.isWithin(quota, wanted, old));
+        List<Deployment> all = Stream.concat(
+                        members.stream().filter(each -> !each.key().equals(wanted.key())), Stream.of(wanted))
+                .toList();
+        return new QuotaLedger(quota, all)
+                .grant(wanted)
+                .map(QuotaLedger.Grant::reason)
+                .filter(why -> !why.isEmpty() && !shrinks);
     }
 }

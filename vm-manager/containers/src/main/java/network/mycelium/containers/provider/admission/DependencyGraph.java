@@ -19,7 +19,9 @@ record DependencyGraph(Map<String, Deployment> deployments) {
         Deque<String> open = new ArrayDeque<>(List.of(start));
         while (!open.isEmpty() && !reachedFrom.containsKey(start)) {
             String from = open.remove();
-            for (Dependency next : Optional.ofNullable(deployments.get(from)).map(Deployment::dependsOn).orElse(List.of())) {
+            for (Dependency next : Optional.ofNullable(deployments.get(from))
+                    .map(Deployment::dependsOn)
+                    .orElse(List.of())) {
                 if (reachedFrom.putIfAbsent(next.instance(), from) == null) {
                     open.add(next.instance());
                 }
@@ -41,11 +43,14 @@ record DependencyGraph(Map<String, Deployment> deployments) {
         if (target == null) {
             return Optional.empty();
         }
-        if (dependency.condition() == Dependency.Condition.COMPLETED && target.job().isEmpty()) {
+        if (dependency.condition() == Dependency.Condition.COMPLETED
+                && target.job().isEmpty()) {
             return Optional.of("%s is not a job, so it never completes".formatted(target.instance()));
         }
-        if (dependency.condition() == Dependency.Condition.HEALTHY && target.job().isPresent()) {
-            return Optional.of("%s is a job, so it is never ready: use the condition completed".formatted(target.instance()));
+        if (dependency.condition() == Dependency.Condition.HEALTHY
+                && target.job().isPresent()) {
+            return Optional.of(
+                    "%s is a job, so it is never ready: use the condition completed".formatted(target.instance()));
         }
         return Optional.empty();
     }

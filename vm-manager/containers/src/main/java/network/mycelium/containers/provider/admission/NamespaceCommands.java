@@ -1,5 +1,10 @@
 package network.mycelium.containers.provider.admission;
 
+import static network.mycelium.node.command.ValueType.SIZE_GIB;
+import static network.mycelium.node.command.ValueType.SIZE_MIB;
+import static network.mycelium.node.command.ValueType.decimal;
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +17,7 @@ import java.util.regex.Pattern;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.namespace.Quota;
+import network.mycelium.containers.provider.namespace.Quota.Resource;
 import network.mycelium.containers.provider.namespace.QuotaLedger;
 import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.identity.IdentityException;
@@ -28,12 +34,6 @@ import network.mycelium.support.json.Fields;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import static network.mycelium.node.command.ValueType.SIZE_GIB;
-import static network.mycelium.node.command.ValueType.SIZE_MIB;
-import static network.mycelium.node.command.ValueType.decimal;
-import static network.mycelium.node.command.ValueType.integer;
-
-import network.mycelium.containers.provider.namespace.Quota.Resource;
 
 /// `container namespaces` and `container namespace`.
 @Component(service = CommandGroup.class)
@@ -47,7 +47,8 @@ public final class NamespaceCommands implements CommandGroup {
     private final Statements statements;
 
     @Activate
-    public NamespaceCommands(@Reference Admission admission, @Reference Tenants tenants, @Reference Statements statements) {
+    public NamespaceCommands(
+            @Reference Admission admission, @Reference Tenants tenants, @Reference Statements statements) {
         this.admission = admission;
         this.tenants = tenants;
         this.statements = statements;
@@ -66,11 +67,23 @@ public final class NamespaceCommands implements CommandGroup {
                                 .subcommand(Command.named("set", "Make a namespace a tenant, or change its quota")
                                         .details("Options that you omit keep their values. A new tenant has no limits.")
                                         .argument("NAMESPACE", "The namespace")
-                                        .option("--memory SIZE", SIZE_MIB.or(NONE), "Sum of the memory limits of all replicas")
-                                        .option("--cpus N", decimal(0, 1_000_000).or(NONE), "Sum of the CPU limits of all replicas")
+                                        .option(
+                                                "--memory SIZE",
+                                                SIZE_MIB.or(NONE),
+                                                "Sum of the memory limits of all replicas")
+                                        .option(
+                                                "--cpus N",
+                                                decimal(0, 1_000_000).or(NONE),
+                                                "Sum of the CPU limits of all replicas")
                                         .option("--replicas N", integer(0).or(NONE), "Number of replicas")
-                                        .option("--volumes SIZE", SIZE_GIB.or(NONE), "Sum of the sizes of volumes and VM disks")
-                                        .option("--volume-size SIZE", SIZE_GIB.between("16M", "65536G"), "Size of each new volume. Default: 1G")
+                                        .option(
+                                                "--volumes SIZE",
+                                                SIZE_GIB.or(NONE),
+                                                "Sum of the sizes of volumes and VM disks")
+                                        .option(
+                                                "--volume-size SIZE",
+                                                SIZE_GIB.between("16M", "65536G"),
+                                                "Size of each new volume. Default: 1G")
                                         .option("--allow NAMESPACE,...", "Other namespaces that may connect, or none")
                                         .example("shop --memory 4G --cpus 2 --replicas 10 --volumes 20G")
                                         .runs(this::set))
@@ -101,7 +114,8 @@ public final class NamespaceCommands implements CommandGroup {
                 List<Object> row = new ArrayList<>(List.of(name));
                 for (Resource resource : Resource.values()) {
                     Long limit = quota.limits().get(resource);
-                    row.add(resource.show(ledger.used(resource)) + (limit == null ? "" : " of " + resource.show(limit)));
+                    row.add(resource.show(ledger.used(resource))
+                            + (limit == null ? "" : " of " + resource.show(limit)));
                 }
                 row.add(quota.allowed());
                 row.add(String.join("; ", ledger.problems()));
@@ -135,17 +149,21 @@ public final class NamespaceCommands implements CommandGroup {
         Optional<QuotaLedger> old = admission.ledger(name);
         for (Deployment each : members) {
             QuotaLedger.Grant grant = ledger.grant(each).orElseThrow();
-            int running = old.flatMap(was -> was.grant(each)).map(QuotaLedger.Grant::replicas).orElse(Integer.MAX_VALUE);
+            int running = old.flatMap(was -> was.grant(each))
+                    .map(QuotaLedger.Grant::replicas)
+                    .orElse(Integer.MAX_VALUE);
             if (!grant.reason().isEmpty() && grant.replicas() < running) {
-                throw new IllegalArgumentException("This would stop replicas of %s: %s. Change or scale down that deployment first."
-                        .formatted(each.instance(), grant.reason()));
+                throw new IllegalArgumentException(
+                        "This would stop replicas of %s: %s. Change or scale down that deployment first."
+                                .formatted(each.instance(), grant.reason()));
             }
         }
         statements.publish(Tenants.KIND, name, quota.toBytes(), FOREVER, read);
         return statements.told(Tenants.KIND, name);
     }
 
-    private static void limit(Arguments a, String option, Resource resource, ToLongFunction<String> value, Map<Resource, Long> limits) {
+    private static void limit(
+            Arguments a, String option, Resource resource, ToLongFunction<String> value, Map<Resource, Long> limits) {
         if (a.is(option, NONE)) {
             limits.remove(resource);
         } else if (a.has(option)) {
@@ -157,12 +175,15 @@ public final class NamespaceCommands implements CommandGroup {
         if (names.size() > Quota.MOST_ALLOWED) {
             throw new UsageException("Option --allow takes at most %d namespaces.".formatted(Quota.MOST_ALLOWED));
         }
-        return names.equals(List.of(NONE)) ? List.of() : names.stream().map(NamespaceCommands::label).toList();
+        return names.equals(List.of(NONE))
+                ? List.of()
+                : names.stream().map(NamespaceCommands::label).toList();
     }
 
     private static String label(String name) {
         if (!LABEL.matcher(name).matches()) {
-            throw new UsageException("Invalid namespace \"%s\": expected 1 to 61 lowercase letters, digits and hyphens.".formatted(Fields.shown(name)));
+            throw new UsageException("Invalid namespace \"%s\": expected 1 to 61 lowercase letters, digits and hyphens."
+                    .formatted(Fields.shown(name)));
         }
         return name;
     }

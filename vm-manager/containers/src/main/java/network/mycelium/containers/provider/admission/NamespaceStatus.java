@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.containers.provider.namespace.Quota;
+import network.mycelium.containers.provider.namespace.Quota.Resource;
 import network.mycelium.containers.provider.namespace.QuotaLedger;
 import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.StatementDescriber;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.Metric.Sample;
+import network.mycelium.node.metrics.Metric.Type;
 import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.support.json.Fields;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import network.mycelium.containers.provider.namespace.Quota.Resource;
-import network.mycelium.node.metrics.Metric.Sample;
-import network.mycelium.node.metrics.Metric.Type;
 
 /// The health and metrics of tenants, and the description of their statements.
 @Component
@@ -46,7 +46,8 @@ public final class NamespaceStatus implements HealthCheck, MetricSource, Stateme
                 names.stream()
                         .flatMap(name -> admission.ledger(name).stream())
                         .flatMap(ledger -> ledger.problems().stream())
-                        .map(problem -> new Problem(problem, "change that deployment, or raise the quota with `container namespace set`"))
+                        .map(problem -> new Problem(
+                                problem, "change that deployment, or raise the quota with `container namespace set`"))
                         .toList());
     }
 
@@ -61,13 +62,18 @@ public final class NamespaceStatus implements HealthCheck, MetricSource, Stateme
                     Map<String, String> labels = Map.of("namespace", name, "resource", Fields.word(resource));
                     double unit = resource == Resource.CPUS ? 1000 : 1;
                     used.add(new Sample("", labels, ledger.used(resource) / unit));
-                    Optional.ofNullable(quota.limits().get(resource)).ifPresent(limit -> limits.add(new Sample("", labels, limit / unit)));
+                    Optional.ofNullable(quota.limits().get(resource))
+                            .ifPresent(limit -> limits.add(new Sample("", labels, limit / unit)));
                 }
             });
         }
         return List.of(
                 new Metric("mycelium_namespace_used", Type.GAUGE, "Bytes, CPUs or replicas that a tenant uses.", used),
-                new Metric("mycelium_namespace_quota", Type.GAUGE, "Bytes, CPUs or replicas that a tenant may use.", limits));
+                new Metric(
+                        "mycelium_namespace_quota",
+                        Type.GAUGE,
+                        "Bytes, CPUs or replicas that a tenant may use.",
+                        limits));
     }
 
     @Override

@@ -3,6 +3,7 @@ package network.mycelium.containers.provider.admission;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import network.mycelium.containers.provider.driver.StartGuard;
 import network.mycelium.containers.provider.job.JobStore;
 import network.mycelium.containers.provider.namespace.Quota;
 import network.mycelium.containers.provider.namespace.QuotaLedger;
+import network.mycelium.containers.provider.namespace.QuotaLedger.Grant;
 import network.mycelium.containers.provider.namespace.TenantRules;
 import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.identity.Statements;
@@ -29,8 +31,6 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import java.util.IdentityHashMap;
-import network.mycelium.containers.provider.namespace.QuotaLedger.Grant;
 
 /// Applies dependencies and quotas to the replicas of this node. Thread-safe.
 @Component(service = StartGuard.class)
@@ -82,9 +82,15 @@ public final class ReplicaGuard implements StartGuard {
             Optional<String> unmet = graph.mismatch(dependency).or(() -> unmet(dependency, graph));
             if (unmet.isPresent()) {
                 // Concurrent writers can sign a cycle.
-                String why = graph.cycle(Deployment.instance(deployment.name(), deployment.namespace())).orElse(unmet.get());
-                return new Permit(0, "waits until %s is %s%s"
-                        .formatted(dependency.instance(), Fields.word(dependency.condition()), why.isEmpty() ? "" : ": " + why));
+                String why = graph.cycle(Deployment.instance(deployment.name(), deployment.namespace()))
+                        .orElse(unmet.get());
+                return new Permit(
+                        0,
+                        "waits until %s is %s%s"
+                                .formatted(
+                                        dependency.instance(),
+                                        Fields.word(dependency.condition()),
+                                        why.isEmpty() ? "" : ": " + why));
             }
         }
         return permit;
@@ -95,7 +101,8 @@ public final class ReplicaGuard implements StartGuard {
             return Permit.ALL;
         }
         // The ledger has the newest revision, and this may be an earlier one.
-        List<String> violations = TenantRules.violations(deployment, tenants.quota(deployment.namespace()).orElse(Quota.UNLIMITED));
+        List<String> violations = TenantRules.violations(
+                deployment, tenants.quota(deployment.namespace()).orElse(Quota.UNLIMITED));
         if (!violations.isEmpty()) {
             return new Permit(0, String.join("; ", violations));
         }
@@ -112,8 +119,10 @@ public final class ReplicaGuard implements StartGuard {
         if (target.job().isPresent()) {
             return jobs.unmet(target, dependency.condition() == Dependency.Condition.COMPLETED);
         }
-        boolean isMet = !AnnouncedReplica.of(target, directory.find(target.key())).isEmpty()
-                || (dependency.condition() == Dependency.Condition.STARTED && !directory.find(marker(target)).isEmpty());
+        boolean isMet =
+                !AnnouncedReplica.of(target, directory.find(target.key())).isEmpty()
+                        || (dependency.condition() == Dependency.Condition.STARTED
+                                && !directory.find(marker(target)).isEmpty());
         return isMet ? Optional.empty() : Optional.of(target.replicas() == 0 ? "it is scaled to 0" : "");
     }
 
@@ -168,7 +177,8 @@ public final class ReplicaGuard implements StartGuard {
                 markers.remove(name).close();
             }
         }
-        wanted.forEach(name -> markers.computeIfAbsent(name, _ -> directory.register(new Service(name, "none", Map.of()))));
+        wanted.forEach(name ->
+                markers.computeIfAbsent(name, _ -> directory.register(new Service(name, "none", Map.of()))));
     }
 
     @Deactivate

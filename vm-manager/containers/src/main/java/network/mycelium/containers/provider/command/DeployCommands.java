@@ -1,21 +1,16 @@
 package network.mycelium.containers.provider.command;
 
-import network.mycelium.containers.provider.namespace.Tenants;
-import network.mycelium.containers.provider.namespace.NamespaceScope;
-import network.mycelium.containers.provider.job.JobRuns;
-import network.mycelium.containers.provider.job.JobFailedException;
-import network.mycelium.containers.provider.deploy.DocumentAdmission;
-import java.util.Optional;
-import java.io.IOException;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.PATH;
 import static network.mycelium.node.command.ValueType.duration;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.component.Directive;
@@ -33,6 +28,11 @@ import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.compose.InlineValues;
 import network.mycelium.containers.provider.compose.translate.VariableSealing;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.deploy.DocumentAdmission;
+import network.mycelium.containers.provider.job.JobFailedException;
+import network.mycelium.containers.provider.job.JobRuns;
+import network.mycelium.containers.provider.namespace.NamespaceScope;
+import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.SealedStatements;
@@ -93,8 +93,8 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Command declareDeploy() {
-        return DeploymentWords.declare(
-                        NamespaceScope.declare(Command.named("deploy", "Create or update containers, a Compose project or a VM")))
+        return DeploymentWords.declare(NamespaceScope.declare(
+                        Command.named("deploy", "Create or update containers, a Compose project or a VM")))
                 .details("""
                         The network spreads the replicas over the nodes, behind one service address.
                         An update changes the options that you give and keeps all others.
@@ -121,7 +121,8 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private Command declareUndeploy() {
-        return NamespaceScope.declare(Command.named("undeploy", "Remove a deployment or a Compose project from all nodes"))
+        return NamespaceScope.declare(
+                        Command.named("undeploy", "Remove a deployment or a Compose project from all nodes"))
                 .details("Its volumes and disks are retained.")
                 .argument("[DEPLOYMENT]", "The deployment to remove")
                 .option("--file|-f FILE...", PATH, "Remove what `deploy` created from this file")
@@ -149,14 +150,17 @@ public final class DeployCommands implements CommandGroup {
                                 .usesKey()
                                 .example("web 3")
                                 .runs(this::scale),
-                        NamespaceScope.declare(Command.named("services", "List deployments with their addresses and status"))
+                        NamespaceScope.declare(
+                                        Command.named("services", "List deployments with their addresses and status"))
                                 .argument("[DEPLOYMENT]", "List the replicas of this deployment instead")
                                 .access(Access.READ_ONLY)
                                 .answers(
                                         "[service, address, ports:texts, replicas, image, revision:integer, nodes:texts, problem] | "
                                                 + "[replica, node, address:text?, serving, revision:integer, problem]")
                                 .example("web")
-                                .runs(a -> a.has("DEPLOYMENT") ? tables.replicas(permitted(a)) : tables.all(NamespaceScope.of(a))))
+                                .runs(a -> a.has("DEPLOYMENT")
+                                        ? tables.replicas(permitted(a))
+                                        : tables.all(NamespaceScope.of(a))))
                 .topic("Deployments");
     }
 

@@ -68,7 +68,8 @@ final class LogFollower {
 
     /// @return whether there is more to come
     private boolean look(Optional<List<Place>> now, ExecutorService threads, Function<Place, Request> request) {
-        places = now.orElse(List.of()).stream().collect(Collectors.toMap(LogFollower::key, place -> place, (a, b) -> a));
+        places =
+                now.orElse(List.of()).stream().collect(Collectors.toMap(LogFollower::key, place -> place, (a, b) -> a));
         for (String key : readers.keySet().stream().filter(this::isRenamed).toList()) {
             readers.remove(key).cancel(true);
             // What the node wrote until now was printed.
@@ -92,7 +93,8 @@ final class LogFollower {
     /// `DEPLOYMENT/NUMBER` otherwise.
     private boolean isRenamed(String key) {
         return !places.containsKey(key)
-                && places.keySet().stream().anyMatch(other -> other.startsWith(key + "/") || key.startsWith(other + "/"));
+                && places.keySet().stream()
+                        .anyMatch(other -> other.startsWith(key + "/") || key.startsWith(other + "/"));
     }
 
     private static Request since(Place place, Instant moment) {

@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.command;
 
-import network.mycelium.containers.provider.namespace.NamespaceScope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +15,7 @@ import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.ReportedProblems;
+import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -55,7 +55,10 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                     serving.size() + "/" + wanted,
                     source(deployment),
                     serving.stream().mapToLong(Replica::revision).max().orElse(deployment.revision()),
-                    serving.stream().map(replica -> name(replica.node())).distinct().toList(),
+                    serving.stream()
+                            .map(replica -> name(replica.node()))
+                            .distinct()
+                            .toList(),
                     String.join("; ", problems));
         }
         return table;

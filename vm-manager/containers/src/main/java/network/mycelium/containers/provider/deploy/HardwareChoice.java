@@ -101,9 +101,8 @@ record HardwareChoice(List<NodeReport> nodes) {
                     .filter(disk -> disk.name().equals(before.name()))
                     .findFirst();
             if (after.isEmpty()) {
-                notes.add(
-                        "The data disk %s is detached and is retained. `--data-disk %1$s:%2$dG` attaches it again."
-                                .formatted(before.name(), before.sizeGiB()));
+                notes.add("The data disk %s is detached and is retained. `--data-disk %1$s:%2$dG` attaches it again."
+                        .formatted(before.name(), before.sizeGiB()));
             } else if (after.get().sizeGiB() < before.sizeGiB()) {
                 throw new IllegalArgumentException(
                         "The data disk %s has %d GiB and cannot shrink.".formatted(before.name(), before.sizeGiB()));

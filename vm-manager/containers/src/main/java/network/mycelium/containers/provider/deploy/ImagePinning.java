@@ -1,8 +1,8 @@
 package network.mycelium.containers.provider.deploy;
 
-import java.util.List;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.mycelium.containers.core.Companion;

@@ -29,7 +29,8 @@ final class ReplicaLayouts {
     }
 
     /// @param deployed the directives of all deployments, by instance
-    /// @throws IllegalArgumentException if the replicas would lose their volumes, or get those of another deployment
+    /// @throws IllegalArgumentException if the replicas would lose their volumes, or get those of
+    /// another deployment
     static void check(Document document, Map<String, Directive> deployed) {
         Deployment deployment = document.deployment();
         if (deployment.replication().ordinal().isPresent()) {

@@ -155,7 +155,9 @@ public final class ReplicaLocator {
         List<Replica> known = view.replicas().stream()
                 .sorted(Comparator.comparing((Replica replica) -> !replica.serving()))
                 .toList();
-        if (directive.filter(one -> one.spread().layout() == ReplicaLayout.ORDINALS).isPresent()) {
+        if (directive
+                .filter(one -> one.spread().layout() == ReplicaLayout.ORDINALS)
+                .isPresent()) {
             return ordinals(view.name(), known, directive.get());
         }
         Map<String, Integer> placed = directive
@@ -170,18 +172,20 @@ public final class ReplicaLocator {
                     && known.stream()
                             .filter(other -> other.node().equals(replica.node()))
                             .allMatch(other -> number(other.name()).equals(number(replica.name())));
-            all.add(new Place(replica.name(), replica.node(), isAlone ? instance : instance + "/" + number(replica.name())));
+            all.add(new Place(
+                    replica.name(), replica.node(), isAlone ? instance : instance + "/" + number(replica.name())));
         }
         placed.keySet().stream()
-                .filter(node -> known.stream().noneMatch(replica -> replica.node().equals(node)))
+                .filter(node ->
+                        known.stream().noneMatch(replica -> replica.node().equals(node)))
                 .forEach(node -> all.add(new Place(instance + "@" + nodes.getOrDefault(node, node), node, instance)));
         return all;
     }
 
     private List<Place> ordinals(String name, List<Replica> known, Directive directive) {
         List<Place> all = new ArrayList<>();
-        known.forEach(replica ->
-                all.add(new Place(replica.name(), replica.node(), directive.instance() + "." + number(replica.name()))));
+        known.forEach(replica -> all.add(
+                new Place(replica.name(), replica.node(), directive.instance() + "." + number(replica.name()))));
         for (int ordinal = 0; ordinal < directive.count(); ordinal++) {
             Directive one = Ordinals.of(directive, ordinal);
             String replica = name + "-" + ordinal;

@@ -30,6 +30,10 @@ public final class ReportedProblems {
                         || running.version().equals(Long.toString(directive.sequence())))
                 .map(running -> running.component().equals(directive.key())
                         ? running.problem()
-                        : "replica %s: %s".formatted(running.component().substring(directive.key().length() + 1), running.problem()));
+                        : "replica %s: %s"
+                                .formatted(
+                                        running.component()
+                                                .substring(directive.key().length() + 1),
+                                        running.problem()));
     }
 }

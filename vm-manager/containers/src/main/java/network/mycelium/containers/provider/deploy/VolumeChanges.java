@@ -43,7 +43,9 @@ record VolumeChanges(Director director, InstanceStates states) {
                         "The volume %s of stateful replicas cannot change its kind. Another source starts an empty volume."
                                 .formatted(volume.source()));
             }
-            if (old.shared() != volume.shared() && states.copies().stream().noneMatch(one -> one.copy().name().equals(name))) {
+            if (old.shared() != volume.shared()
+                    && states.copies().stream()
+                            .noneMatch(one -> one.copy().name().equals(name))) {
                 throw new IllegalArgumentException(("%s would start without the data of %s_%s. Copy it to %s with"
                                 + " `volume export` and `volume import` first. Another source starts an empty volume.")
                         .formatted(wanted.instance(), old.owner(before), old.source(), name));

@@ -34,7 +34,8 @@ final class Announcements {
         void publish() {
             Optional<Service> service = entries.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(PackedReplica.encode(entries.stream().map(Entry::state).toList()));
+                    : Optional.of(PackedReplica.encode(
+                            entries.stream().map(Entry::state).toList()));
             Optional<Registration> next = service.map(directory);
             registration.ifPresent(Registration::close);
             registration = next;

@@ -41,7 +41,9 @@ final class PackedIndex {
     List<Instance> find(String key) {
         return byKey.getOrDefault(PackedReplica.hash(key), List.of()).stream()
                 .map(each -> new Instance(
-                        each.node(), each.replica().unpack(key), each.replica().ready() ? Health.PASSING : Health.CRITICAL))
+                        each.node(),
+                        each.replica().unpack(key),
+                        each.replica().ready() ? Health.PASSING : Health.CRITICAL))
                 .toList();
     }
 }

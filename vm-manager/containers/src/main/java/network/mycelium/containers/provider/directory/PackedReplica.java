@@ -66,7 +66,8 @@ record PackedReplica(int key, String uid, long revision, int number, int form, b
         };
         String name = service.split("\\.", 2)[0];
         Map<String, String> attributes = new HashMap<>();
-        attributes.put(AnnouncedReplica.NAME, name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end);
+        attributes.put(
+                AnnouncedReplica.NAME, name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end);
         attributes.put(AnnouncedReplica.NUMBER, Integer.toString(number));
         attributes.put(AnnouncedReplica.REVISION, Long.toString(revision));
         if (!uid.isEmpty()) {
@@ -89,7 +90,8 @@ record PackedReplica(int key, String uid, long revision, int number, int form, b
         int part = Service.MAX_ATTRIBUTE - 1;
         for (int at = 0; at < text.length(); at += part) {
             attributes.put(
-                    Character.toString('a' + attributes.size()), text.substring(at, Math.min(text.length(), at + part)));
+                    Character.toString('a' + attributes.size()),
+                    text.substring(at, Math.min(text.length(), at + part)));
         }
         return new Service(SERVICE, AnnouncedReplica.PROTOCOL, attributes);
     }

@@ -18,7 +18,8 @@ import network.mycelium.spores.service.Service;
 import org.osgi.service.component.annotations.Component;
 
 /// The service directory, across reloads of its provider. Workloads that referred to the provider itself would stop
-/// with it. Registrations and watches are renewed when it returns; meanwhile nothing is found. It also packs and unpacks
+/// with it. Registrations and watches are renewed when it returns; meanwhile nothing is found. It also packs and
+/// unpacks
 /// the [Announcements] of replicas. Thread-safe.
 @Component(service = StableDirectory.class)
 public final class StableDirectory implements Directory {

@@ -1,11 +1,11 @@
 package network.mycelium.containers.provider.driver;
 
-import network.mycelium.component.InstanceHealth;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.driver.TaskContext;

@@ -59,7 +59,8 @@ final class AttemptTask implements TaskContext {
 
     /// The variables give each attempt its own container ID, and identify it after a restart of the node.
     static Document document(Document job, JobRun run, Attempt attempt) {
-        Map<String, String> environment = new TreeMap<>(job.deployment().program().environment());
+        Map<String, String> environment =
+                new TreeMap<>(job.deployment().program().environment());
         environment.put("MYCELIUM_JOB_RUN", Long.toString(run.number()));
         environment.put("MYCELIUM_JOB_INDEX", Integer.toString(attempt.index()));
         environment.put(ATTEMPT, Long.toString(attempt.id()));
@@ -78,7 +79,10 @@ final class AttemptTask implements TaskContext {
             } catch (IOException e) {
                 // The driver has removed it. If it exited by itself first, that is the attempt's result.
                 logs.save(logName(), found);
-                report(found.exitCode() >= 0 && found.exitCode() <= SIGNAL ? outcomeOf(found) : new Outcome.Lost(e.getMessage()));
+                report(
+                        found.exitCode() >= 0 && found.exitCode() <= SIGNAL
+                                ? outcomeOf(found)
+                                : new Outcome.Lost(e.getMessage()));
                 throw e;
             }
         });
@@ -171,7 +175,11 @@ final class AttemptTask implements TaskContext {
     }
 
     void kill() {
-        container().map(Container::pid).filter(pid -> pid > 0).flatMap(ProcessHandle::of).ifPresent(ProcessHandle::destroyForcibly);
+        container()
+                .map(Container::pid)
+                .filter(pid -> pid > 0)
+                .flatMap(ProcessHandle::of)
+                .ifPresent(ProcessHandle::destroyForcibly);
     }
 
     synchronized boolean isReleased() {

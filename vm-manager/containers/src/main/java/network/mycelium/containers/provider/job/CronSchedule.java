@@ -1,5 +1,9 @@
 package network.mycelium.containers.provider.job;
 
+import com.cronutils.model.CronType;
+import com.cronutils.model.definition.CronDefinitionBuilder;
+import com.cronutils.model.time.ExecutionTime;
+import com.cronutils.parser.CronParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -11,10 +15,6 @@ import java.time.zone.ZoneRules;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.support.json.Fields;
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
 
 /// The instants of a five-field cron expression in a time zone.
 ///

@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.job;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.stream.Collectors;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.support.json.Fields;
-import java.time.format.DateTimeParseException;
 
 /// A [JobRecord] as JSON.
 final class JobCodec {

@@ -1,5 +1,9 @@
 package network.mycelium.containers.provider.job;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.mycelium.node.command.ValueType.duration;
+import static network.mycelium.node.command.ValueType.integer;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -11,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Job;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.remote.Reach;
+import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.node.command.Access;
@@ -31,12 +37,6 @@ import network.mycelium.support.json.Fields;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import static java.time.temporal.ChronoUnit.SECONDS;
-import static network.mycelium.node.command.ValueType.duration;
-import static network.mycelium.node.command.ValueType.integer;
-
-import network.mycelium.component.Director.NodeReport;
-import network.mycelium.containers.provider.remote.Request;
 
 /// `container jobs` and `container job`.
 @Component(service = CommandGroup.class)
@@ -62,9 +62,10 @@ public final class JobCommands implements CommandGroup {
                         NamespaceScope.declare(Command.named("jobs", "List jobs with their schedules and last results"))
                                 .argument("[JOB]", "List the last ten runs of this job instead")
                                 .access(Access.READ_ONLY)
-                                .answers("[job, schedule, status, completions, last run:text?, next run:text?, problem] | "
-                                        + "[run:integer, trigger, status, completions:integer, failures:integer, "
-                                        + "exit code:integer?, started, seconds:integer?, nodes:texts, reason]")
+                                .answers(
+                                        "[job, schedule, status, completions, last run:text?, next run:text?, problem] | "
+                                                + "[run:integer, trigger, status, completions:integer, failures:integer, "
+                                                + "exit code:integer?, started, seconds:integer?, nodes:texts, reason]")
                                 .example("backup")
                                 .runs(a -> a.has("JOB") ? history(job(a)) : list(NamespaceScope.of(a))),
                         NamespaceScope.declare(Command.named("job", "Run a job now, or show its logs"))
@@ -93,10 +94,11 @@ public final class JobCommands implements CommandGroup {
 
     /// In the order of their names.
     private List<Deployment> jobs() {
-        return new Directed().all(director.directives()).values().stream()
-                .filter(each -> each.job().isPresent())
-                .sorted(Comparator.comparing(Deployment::instance))
-                .toList();
+        return new Directed()
+                .all(director.directives()).values().stream()
+                        .filter(each -> each.job().isPresent())
+                        .sorted(Comparator.comparing(Deployment::instance))
+                        .toList();
     }
 
     private Deployment job(Arguments a) {
@@ -105,13 +107,15 @@ public final class JobCommands implements CommandGroup {
         return jobs().stream()
                 .filter(each -> each.instance().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("There is no job %s. See `container jobs`.".formatted(name)));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("There is no job %s. See `container jobs`.".formatted(name)));
     }
 
     private Table list(NamespaceScope scope) {
         Table table = Table.of("job", "schedule", "status", "completions", "last run", "next run", "problem");
         List<NodeReport> nodes = director.nodes();
-        List<Deployment> jobs = jobs().stream().filter(each -> scope.includes(each.namespace())).toList();
+        List<Deployment> jobs =
+                jobs().stream().filter(each -> scope.includes(each.namespace())).toList();
         Map<String, JobRecord> records = Map.of();
         String outage = "";
         try {
@@ -146,7 +150,8 @@ public final class JobCommands implements CommandGroup {
     }
 
     private static Optional<Instant> next(Deployment deployment) {
-        return deployment.job()
+        return deployment
+                .job()
                 .filter(job -> job.isScheduled() && deployment.replicas() > 0)
                 .map(job -> new CronSchedule(job.schedule(), job.timeZone()).next(Instant.now()));
     }
@@ -154,7 +159,16 @@ public final class JobCommands implements CommandGroup {
     private Table history(Deployment job) throws CoordinationException {
         Map<String, String> names = nodeNames();
         Table table = Table.of(
-                "run", "trigger", "status", "completions", "failures", "exit code", "started", "seconds", "nodes", "reason");
+                "run",
+                "trigger",
+                "status",
+                "completions",
+                "failures",
+                "exit code",
+                "started",
+                "seconds",
+                "nodes",
+                "reason");
         for (JobRun run : store.read(job).job().runs()) {
             Optional<JobRun> ended = Optional.of(run).filter(each -> !each.isRunning());
             table.row(
@@ -165,8 +179,12 @@ public final class JobCommands implements CommandGroup {
                     run.failures(),
                     ended.map(JobRun::exit),
                     run.started().truncatedTo(SECONDS),
-                    ended.map(each -> Math.max(0, Duration.between(each.started(), each.ended()).toSeconds())),
-                    run.attempts().stream().map(each -> names.getOrDefault(each.node(), each.node())).distinct().toList(),
+                    ended.map(each -> Math.max(
+                            0, Duration.between(each.started(), each.ended()).toSeconds())),
+                    run.attempts().stream()
+                            .map(each -> names.getOrDefault(each.node(), each.node()))
+                            .distinct()
+                            .toList(),
                     run.reason());
         }
         return table;
@@ -176,7 +194,8 @@ public final class JobCommands implements CommandGroup {
         return director.nodes().stream().collect(Collectors.toMap(NodeReport::peer, NodeReport::name));
     }
 
-    private Shown start(Arguments a, PrintStream out) throws CoordinationException, CommandException, InterruptedException {
+    private Shown start(Arguments a, PrintStream out)
+            throws CoordinationException, CommandException, InterruptedException {
         Deployment job = job(a);
         long number = runs.request(job);
         boolean waits = !a.duration("--wait").isZero();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.log.LogQuery;
-import java.nio.ByteBuffer;
 import network.mycelium.files.AtomicFiles;
 
 /// The logs of attempts that have ended on this node. The runtime retains only those of its last few containers.

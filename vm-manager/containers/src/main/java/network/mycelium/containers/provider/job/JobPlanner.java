@@ -118,7 +118,8 @@ final class JobPlanner {
     /// The wall clock counts only for the time before this node first saw the run.
     private Duration age(JobRun run, Situation at) {
         if (began == null || began.value() != run.number()) {
-            long before = Math.clamp(Duration.between(run.started(), at.now()).toMillis(), 0, job.deadlineSeconds() * 1000);
+            long before =
+                    Math.clamp(Duration.between(run.started(), at.now()).toMillis(), 0, job.deadlineSeconds() * 1000);
             began = new Seen(run.number(), at.nanos() - TimeUnit.MILLISECONDS.toNanos(before));
         }
         return began.age(at.nanos());
@@ -168,7 +169,8 @@ final class JobPlanner {
             return stored.with(JobRun.begin(stored.nextNumber(), revision, "manual", now));
         }
         if (schedule.isEmpty()) {
-            boolean hasRun = stored.last().filter(run -> run.revision() == revision).isPresent();
+            boolean hasRun =
+                    stored.last().filter(run -> run.revision() == revision).isPresent();
             return hasRun ? stored : stored.with(JobRun.begin(stored.nextNumber(), revision, "deploy", now));
         }
         Instant mark = mark(stored, now).orElseThrow();
@@ -194,7 +196,8 @@ final class JobPlanner {
         List<Attempt> running = run.running();
         boolean backsOff =
                 run.failures() > 0 && failures.age(at.nanos()).compareTo(BACKOFF.delay(run.failures() - 1)) < 0;
-        if (backsOff || running.stream().filter(each -> each.node().equals(node)).count() >= at.share()) {
+        if (backsOff
+                || running.stream().filter(each -> each.node().equals(node)).count() >= at.share()) {
             return stored;
         }
         OptionalInt slot = IntStream.rangeClosed(1, Math.min(at.slots(), job.width()))

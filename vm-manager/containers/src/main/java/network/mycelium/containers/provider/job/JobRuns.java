@@ -51,7 +51,15 @@ public final class JobRuns {
         }
         director.direct(
                 new Directive(
-                        STORE, "", Directive.Selector.EVERY, Directive.ALL, 0, Optional.empty(), Instant.now().plus(FOREVER), 0, List.of()),
+                        STORE,
+                        "",
+                        Directive.Selector.EVERY,
+                        Directive.ALL,
+                        0,
+                        Optional.empty(),
+                        Instant.now().plus(FOREVER),
+                        0,
+                        List.of()),
                 true);
         return Optional.of("Directing spores to all nodes, because its Raft store records the runs of jobs.");
     }
@@ -72,14 +80,14 @@ public final class JobRuns {
     /// @throws IllegalStateException if the job is running or suspended
     long request(Deployment job) throws CoordinationException {
         if (job.replicas() == 0) {
-            throw new IllegalStateException(
-                    "%s is suspended. Resume it with `container scale %s 1`.".formatted(job.instance(), job.instance()));
+            throw new IllegalStateException("%s is suspended. Resume it with `container scale %s 1`."
+                    .formatted(job.instance(), job.instance()));
         }
         while (true) {
             JobStore.Stored stored = store.read(job);
             if (stored.job().active().isPresent()) {
-                throw new IllegalStateException("%s is already running. See `container jobs %s`."
-                        .formatted(job.instance(), job.instance()));
+                throw new IllegalStateException(
+                        "%s is already running. See `container jobs %s`.".formatted(job.instance(), job.instance()));
             }
             if (store.replace(job, stored, stored.job().request())) {
                 return stored.job().nextNumber();
@@ -87,9 +95,14 @@ public final class JobRuns {
         }
     }
 
-    void awaitRun(Deployment job, Duration timeout, Consumer<String> progress, Function<JobRecord, Optional<JobRun>> which)
+    void awaitRun(
+            Deployment job, Duration timeout, Consumer<String> progress, Function<JobRecord, Optional<JobRun>> which)
             throws InterruptedException {
-        JobRecord last = await(job, timeout, progress, stored -> which.apply(stored).filter(run -> !run.isRunning()).isPresent());
+        JobRecord last = await(
+                job,
+                timeout,
+                progress,
+                stored -> which.apply(stored).filter(run -> !run.isRunning()).isPresent());
         JobRun run = which.apply(last).orElseThrow();
         if (run.status() != JobRun.Status.SUCCEEDED) {
             throw new JobFailedException(
@@ -130,7 +143,11 @@ public final class JobRuns {
     private String describe(Deployment job, JobRecord stored) {
         String state = stored.active()
                 .map(run -> "%d of %d completed, %d running, %d failed."
-                        .formatted(run.done().size(), job.job().orElseThrow().completions(), run.running().size(), run.failures()))
+                        .formatted(
+                                run.done().size(),
+                                job.job().orElseThrow().completions(),
+                                run.running().size(),
+                                run.failures()))
                 .orElse("The run has not started.");
         return (state + " " + problems(job, director.nodes())).strip();
     }
@@ -156,7 +173,8 @@ public final class JobRuns {
         } else if (job.isScheduled()) {
             Instant next = new CronSchedule(job.schedule(), job.timeZone()).next(Instant.now());
             data.put("next", next);
-            text = "%s is scheduled. Its next run is at " + next.atZone(job.timeZone()).toOffsetDateTime() + ".";
+            text = "%s is scheduled. Its next run is at "
+                    + next.atZone(job.timeZone()).toOffsetDateTime() + ".";
         } else {
             data.put("completed", waited);
             text = waited ? "%s has completed." : "%s is deployed. See `container jobs`.";

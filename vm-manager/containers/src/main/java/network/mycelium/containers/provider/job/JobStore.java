@@ -44,7 +44,8 @@ public final class JobStore {
     Coordination store() throws CoordinationException {
         Coordination present = coordination;
         if (present == null) {
-            throw new CoordinationException(CoordinationException.Kind.UNAVAILABLE, "the component spores is not loaded");
+            throw new CoordinationException(
+                    CoordinationException.Kind.UNAVAILABLE, "the component spores is not loaded");
         }
         return present.within(TIMEOUT);
     }
@@ -83,8 +84,10 @@ public final class JobStore {
         try {
             List<KeyValue> found = store().readStale(Range.of(key(job)), 1).keys();
             JobRecord stored = found.isEmpty() ? JobRecord.EMPTY : decode(found.getFirst());
-            boolean hasStarted = stored.runs().stream().anyMatch(run -> run.revision() >= job.revision() && !run.attempts().isEmpty());
- if (needsSuccess ? stored.succeeded() >= job.revision() : hasStarted) {
+            boolean hasStarted = stored.runs().stream()
+                    .anyMatch(run ->
+                            run.revision() >= job.revision() && !run.attempts().isEmpty());
+            if (needsSuccess ? stored.succeeded() >= job.revision() : hasStarted) {
                 return Optional.empty();
             }
             return Optional.of(stored.last()

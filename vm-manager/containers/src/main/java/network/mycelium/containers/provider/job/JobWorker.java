@@ -14,20 +14,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import network.mycelium.component.InstanceHealth.Health;
+import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.driver.Specs;
 import network.mycelium.containers.provider.driver.StartGuard;
+import network.mycelium.containers.provider.driver.StartGuard.Permit;
 import network.mycelium.containers.provider.driver.TaskLauncher;
+import network.mycelium.containers.provider.job.JobPlanner.Situation;
+import network.mycelium.containers.provider.job.JobStore.Stored;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.rate.Backoff;
-import network.mycelium.component.InstanceHealth.State;
-import network.mycelium.containers.provider.driver.StartGuard.Permit;
-import network.mycelium.containers.provider.job.JobPlanner.Situation;
-import network.mycelium.containers.provider.job.JobStore.Stored;
 
 /// Runs this node's part of one job: it reads the record, lets the [JobPlanner] decide, writes the result, and starts
 /// or stops containers. Thread-safe.
@@ -96,9 +96,9 @@ final class JobWorker {
     /// Only the first call has an effect.
     synchronized void start() {
         if (!started) {
- started = true;
- loop.start();
-}
+            started = true;
+            loop.start();
+        }
     }
 
     void wake() {
@@ -110,8 +110,8 @@ final class JobWorker {
     }
 
     JobRecord seen() {
- return seen;
-}
+        return seen;
+    }
 
     Health health() {
         return health;
@@ -155,7 +155,9 @@ final class JobWorker {
 
     private Duration step(Wanted now) throws CoordinationException, IOException {
         Deployment spec = now.spec();
-        if (planned == null || planned.revision() != spec.revision() || !planned.job().equals(spec.job())) {
+        if (planned == null
+                || planned.revision() != spec.revision()
+                || !planned.job().equals(spec.job())) {
             planner = new JobPlanner(host.node(), spec.revision(), spec.job().orElseThrow());
             planned = spec;
             obstacle = null;
@@ -165,8 +167,8 @@ final class JobWorker {
         Stored stored = host.store().read(spec);
         Map<Long, Outcome> local = outcomes();
         int slots = Math.min(permit.replicas(), spec.replicas());
-        JobRecord next =
-                planner.step(stored.job(), new Situation(Instant.now(), System.nanoTime(), local, slots, share(spec, local)));
+        JobRecord next = planner.step(
+                stored.job(), new Situation(Instant.now(), System.nanoTime(), local, slots, share(spec, local)));
         if (!next.equals(stored.job()) && !host.store().replace(spec, stored, next)) {
             return Duration.ofMillis(20);
         }
@@ -266,11 +268,13 @@ final class JobWorker {
     }
 
     private Health judge(Wanted now, JobRecord stored, Permit permit) {
-        boolean isBusy = tasks.values().stream().anyMatch(task -> task.container().isPresent());
+        boolean isBusy =
+                tasks.values().stream().anyMatch(task -> task.container().isPresent());
         if (!isBusy && obstacle != null) {
             return new Health(obstacle.unfit() ? State.UNFIT : State.STARTING, obstacle.reason(), now.text());
         }
-        Optional<JobRun> last = stored.last().filter(run -> run.revision() == now.spec().revision());
+        Optional<JobRun> last =
+                stored.last().filter(run -> run.revision() == now.spec().revision());
         boolean isOver = last.filter(run -> !run.isRunning()).isPresent()
                 && !stored.requested()
                 && stored.schedule().isEmpty();
@@ -302,7 +306,11 @@ final class JobWorker {
                 }
             }
         } catch (CoordinationException e) {
-            LOG.log(Level.WARNING, "The last attempts of {0} were not recorded, and may repeat: {1}", instance, e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "The last attempts of {0} were not recorded, and may repeat: {1}",
+                    instance,
+                    e.getMessage());
         }
     }
 

@@ -20,12 +20,16 @@ import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.driver.StartGuard;
 import network.mycelium.containers.provider.driver.TaskLauncher;
+import network.mycelium.containers.provider.job.JobWorker.Wanted;
 import network.mycelium.containers.provider.run.JobHost;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.log.LogQuery;
 import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.Metric.Sample;
+import network.mycelium.node.metrics.Metric.Type;
 import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.spores.CoordinationException;
+import network.mycelium.spores.Event;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Watch;
 import network.mycelium.support.loop.ControlLoop;
@@ -34,10 +38,6 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import network.mycelium.node.metrics.Metric.Type;
-import network.mycelium.node.metrics.Metric.Sample;
-import network.mycelium.containers.provider.job.JobWorker.Wanted;
-import network.mycelium.spores.Event;
 
 /// The jobs that are placed on this node. It makes no request to the Raft store while there are none. Thread-safe.
 @Component(service = {JobHost.class, MetricSource.class})
@@ -96,7 +96,8 @@ public final class LocalJobs implements JobHost, MetricSource {
             }
             Watch watch = host.store().store().watch(all, watched);
             for (Event event : watch.next(WATCH)) {
-                String instance = event.key().substring(JobStore.PREFIX.length()).split("/", 2)[0];
+                String instance =
+                        event.key().substring(JobStore.PREFIX.length()).split("/", 2)[0];
                 Optional.ofNullable(workers.get(instance)).ifPresent(JobWorker::wake);
             }
             watched = watch.revision();
@@ -112,7 +113,9 @@ public final class LocalJobs implements JobHost, MetricSource {
     public synchronized boolean want(String instance, String document) {
         Optional<Wanted> job = parse(document);
         JobWorker present = workers.get(instance);
-        if (job.isPresent() && present != null && present.spec().uid().equals(job.get().spec().uid())) {
+        if (job.isPresent()
+                && present != null
+                && present.spec().uid().equals(job.get().spec().uid())) {
             present.want(job.get());
             return true;
         }
@@ -170,7 +173,8 @@ public final class LocalJobs implements JobHost, MetricSource {
     }
 
     private void forgetRemoved() {
-        Collection<Deployment> deployed = new Directed().all(director.directives()).values();
+        Collection<Deployment> deployed =
+                new Directed().all(director.directives()).values();
         List<String> prefixes = deployed.stream().map(JobLogs::prefix).toList();
         try {
             host.logs().delete(name -> prefixes.stream().noneMatch(name::startsWith));
@@ -211,14 +215,21 @@ public final class LocalJobs implements JobHost, MetricSource {
         List<Sample> succeeded = new ArrayList<>();
         workers.forEach((instance, worker) -> {
             Map<String, String> label = Map.of("deployment", instance);
-            long containers = worker.tasks().stream().filter(task -> task.container().isPresent()).count();
+            long containers = worker.tasks().stream()
+                    .filter(task -> task.container().isPresent())
+                    .count();
             running.add(new Sample("", label, containers));
-            List<JobRun> ended = worker.seen().runs().reversed().stream().filter(run -> !run.isRunning()).toList();
-            ended.stream().findFirst().ifPresent(run -> failed.add(new Sample("", label, run.status() == JobRun.Status.FAILED ? 1 : 0)));
+            List<JobRun> ended = worker.seen().runs().reversed().stream()
+                    .filter(run -> !run.isRunning())
+                    .toList();
+            ended.stream()
+                    .findFirst()
+                    .ifPresent(run -> failed.add(new Sample("", label, run.status() == JobRun.Status.FAILED ? 1 : 0)));
             ended.stream()
                     .filter(run -> run.status() == JobRun.Status.SUCCEEDED)
                     .findFirst()
-                    .ifPresent(run -> succeeded.add(new Sample("", label, run.ended().getEpochSecond())));
+                    .ifPresent(run ->
+                            succeeded.add(new Sample("", label, run.ended().getEpochSecond())));
         });
         return List.of(
                 new Metric("mycelium_job_containers", Type.GAUGE, "Containers of a job on this node.", running),

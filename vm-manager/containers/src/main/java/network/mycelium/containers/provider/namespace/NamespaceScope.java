@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Port;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.support.json.Fields;
-import network.mycelium.containers.core.Port;
 
 /// The namespaces that one call of a command is limited to. The HTTP API sets the option for a token with namespaces,
 /// and refuses such a token every command that does not declare it.
@@ -60,8 +60,9 @@ public record NamespaceScope(List<String> namespaces) {
         }
         require(wanted.instance());
         if (tenants.quota(wanted.namespace()).isEmpty()) {
-            throw new IllegalArgumentException("The namespace %s is not a tenant. An operator must run `container namespace set %s`."
-                    .formatted(wanted.namespace(), wanted.namespace()));
+            throw new IllegalArgumentException(
+                    "The namespace %s is not a tenant. An operator must run `container namespace set %s`."
+                            .formatted(wanted.namespace(), wanted.namespace()));
         }
         wanted.dependsOn().forEach(dependency -> require(dependency.instance()));
         requireOwn("secrets", wanted, before, Deployment::secrets);
@@ -92,12 +93,18 @@ public record NamespaceScope(List<String> namespaces) {
     }
 
     private static void requireOwn(
-            String field, Deployment wanted, Optional<Deployment> before, Function<Deployment, List<Deployment.Given>> values) {
-        List<String> known = before.map(values).orElse(List.of()).stream().map(Deployment.Given::name).toList();
+            String field,
+            Deployment wanted,
+            Optional<Deployment> before,
+            Function<Deployment, List<Deployment.Given>> values) {
+        List<String> known = before.map(values).orElse(List.of()).stream()
+                .map(Deployment.Given::name)
+                .toList();
         for (Deployment.Given value : values.apply(wanted)) {
             if (!known.contains(value.name()) && !isOwn(value.name(), wanted.namespace())) {
-                throw new IllegalArgumentException("%s: only an operator can add %s, because its name does not begin with \"%s.\"."
-                        .formatted(field, value.name(), wanted.namespace()));
+                throw new IllegalArgumentException(
+                        "%s: only an operator can add %s, because its name does not begin with \"%s.\"."
+                                .formatted(field, value.name(), wanted.namespace()));
             }
         }
     }

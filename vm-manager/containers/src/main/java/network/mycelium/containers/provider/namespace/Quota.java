@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.namespace;
 
-import network.mycelium.node.command.Sizes;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.node.command.Sizes;
 import network.mycelium.support.json.Fields;
 
 /// The body of a `namespace` statement.

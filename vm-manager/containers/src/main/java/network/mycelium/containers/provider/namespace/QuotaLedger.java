@@ -1,18 +1,18 @@
 package network.mycelium.containers.provider.namespace;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.Companion;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Resources;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
 
 /// Divides the quota of one namespace among its deployments. This is a pure function of what is signed, so all nodes
@@ -69,7 +69,8 @@ public final class QuotaLedger {
     private Map<Resource, Long> cost(Deployment deployment) {
         long copies = deployment.hasCopy() ? 2 : 1;
         long volumes = deployment.volumes().stream()
-                .filter(volume -> volume.kind() == Volume.Kind.LOCAL || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
+                .filter(volume -> volume.kind() == Volume.Kind.LOCAL
+                        || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
                 .filter(volume -> !volume.shared() || !sharedVolumes.contains(volume.source()))
                 .map(Volume::source)
                 .distinct()
@@ -77,21 +78,33 @@ public final class QuotaLedger {
         long disk = deployment.machine().map(vm -> (long) vm.diskGiB() << 30).orElse(0L);
         long cpus = peak(deployment, each -> Math.round(each.processors() * 1000));
         return Map.of(
-                Resource.MEMORY, copies * peak(deployment, each -> each.memoryMiB() << 20),
-                Resource.CPUS, copies * (cpus == 0 && deployment.machine().isPresent() ? 1000 : cpus),
-                Resource.REPLICAS, 1L,
-                Resource.VOLUMES, volumes * quota.volumeSize() + copies * disk);
+                Resource.MEMORY,
+                copies * peak(deployment, each -> each.memoryMiB() << 20),
+                Resource.CPUS,
+                copies * (cpus == 0 && deployment.machine().isPresent() ? 1000 : cpus),
+                Resource.REPLICAS,
+                1L,
+                Resource.VOLUMES,
+                volumes * quota.volumeSize() + copies * disk);
     }
 
     /// The limits of what runs at once: the main container with its sidecars, or one init container.
     private static long peak(Deployment deployment, ToLongFunction<Resources> limit) {
         long running = limit.applyAsLong(deployment.resources())
-                + deployment.pod().sidecars().stream().map(Companion::resources).mapToLong(limit).sum();
-        return deployment.pod().initContainers().stream().map(Companion::resources).mapToLong(limit).reduce(running, Math::max);
+                + deployment.pod().sidecars().stream()
+                        .map(Companion::resources)
+                        .mapToLong(limit)
+                        .sum();
+        return deployment.pod().initContainers().stream()
+                .map(Companion::resources)
+                .mapToLong(limit)
+                .reduce(running, Math::max);
     }
 
     static Stream<Resources> containers(Deployment deployment) {
-        return Stream.concat(Stream.of(deployment.resources()), deployment.pod().companions().stream().map(Companion::resources));
+        return Stream.concat(
+                Stream.of(deployment.resources()),
+                deployment.pod().companions().stream().map(Companion::resources));
     }
 
     /// What the permitted replicas use.

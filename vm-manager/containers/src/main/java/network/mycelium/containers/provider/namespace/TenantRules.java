@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Volume;
-import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
 
 /// What a tenant may not deploy.
@@ -27,7 +27,8 @@ public final class TenantRules {
         if (!deployment.security().capabilities().isEmpty()) {
             found.add("security.capabilities: a tenant cannot add capabilities");
         }
-        if (Stream.of("memlock", "nice", "rtprio").anyMatch(deployment.pod().sandbox().ulimits()::containsKey)) {
+        if (Stream.of("memlock", "nice", "rtprio")
+                .anyMatch(deployment.pod().sandbox().ulimits()::containsKey)) {
             found.add("ulimits: a tenant cannot set memlock, nice or rtprio");
         }
         if (!deployment.security().seccomp()) {
@@ -45,13 +46,18 @@ public final class TenantRules {
         if (deployment.replicas() == Deployment.EVERYWHERE && !quota.limits().isEmpty()) {
             found.add("replicas: a quota requires a number");
         }
-        if (quota.limits().containsKey(Resource.MEMORY) && containers.stream().anyMatch(each -> each.memoryMiB() == 0)) {
+        if (quota.limits().containsKey(Resource.MEMORY)
+                && containers.stream().anyMatch(each -> each.memoryMiB() == 0)) {
             found.add("resources.memoryMiB: a memory quota requires a limit for each container");
         }
-        if (quota.limits().containsKey(Resource.CPUS) && !isVm && containers.stream().anyMatch(each -> each.processors() == 0)) {
+        if (quota.limits().containsKey(Resource.CPUS)
+                && !isVm
+                && containers.stream().anyMatch(each -> each.processors() == 0)) {
             found.add("resources.processors: a CPU quota requires a limit for each container, such as --cpus 0.5");
         }
-        if (quota.limits().containsKey(Resource.VOLUMES) && isVm && deployment.machine().get().diskGiB() == 0) {
+        if (quota.limits().containsKey(Resource.VOLUMES)
+                && isVm
+                && deployment.machine().get().diskGiB() == 0) {
             found.add("machine.diskGiB: a volume quota requires a disk size");
         }
         return found;

@@ -45,7 +45,9 @@ final class LocalWork {
             throw new RuntimeFault("%s is neither an init container nor a sidecar. See `container list`"
                     .formatted(request.container()));
         }
-        if (!request.changes() && !request.status() && containers.find(request.container()).isEmpty()) {
+        if (!request.changes()
+                && !request.status()
+                && containers.find(request.container()).isEmpty()) {
             Optional<byte[]> saved =
                     replicas.savedLog(request.container(), new LogQuery(request.since(), request.tail(), false));
             if (saved.isPresent()) {

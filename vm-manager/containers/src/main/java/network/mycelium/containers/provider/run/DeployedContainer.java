@@ -23,7 +23,10 @@ public final class DeployedContainer {
 
     @Activate
     public DeployedContainer(
-            DeploymentConfig config, Map<String, Object> properties, @Reference LocalDeployments deployments, @Reference JobHost jobs) {
+            DeploymentConfig config,
+            Map<String, Object> properties,
+            @Reference LocalDeployments deployments,
+            @Reference JobHost jobs) {
         String pid = String.valueOf(properties.get(Constants.SERVICE_PID));
         this.deployments = deployments;
         this.instance = pid.substring(pid.indexOf('~') + 1);

@@ -312,7 +312,8 @@ final class DeploymentReconciler {
             return new Running(launcher.start(deployment, context));
         } catch (UnfitException e) {
             if (siblings.makeRoom(this, DRAIN)) {
-                throw new WaitingException(State.STARTING, "waits until an old container has stopped: " + e.getMessage());
+                throw new WaitingException(
+                        State.STARTING, "waits until an old container has stopped: " + e.getMessage());
             }
             if (running.isEmpty()) {
                 throw e;

@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.run;
 
-import network.mycelium.containers.runtime.log.LogQuery;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,6 +30,7 @@ import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.containers.runtime.log.LogQuery;
 import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -205,7 +205,8 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
 
     /// See [ReplicaGroup#select].
     private List<DeploymentReconciler> select(String name) {
-        return new TreeMap<>(all).values().stream().flatMap(group -> group.select(name).stream()).toList();
+        return new TreeMap<>(all)
+                .values().stream().flatMap(group -> group.select(name).stream()).toList();
     }
 
     private void changed() {
@@ -254,17 +255,19 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     /// As [#instances], with an entry `INSTANCE/NUMBER` for each replica of an instance that has several here.
     public Map<String, Health> healthOfEach() {
         Map<String, Health> health = new LinkedHashMap<>();
-        instances().forEach((instance, whole) -> health.putAll(Optional.ofNullable(all.get(instance))
-                .map(ReplicaGroup::healthOfEach)
-                .filter(each -> !each.isEmpty())
-                .orElse(Map.of(instance, whole))));
+        instances()
+                .forEach((instance, whole) -> health.putAll(Optional.ofNullable(all.get(instance))
+                        .map(ReplicaGroup::healthOfEach)
+                        .filter(each -> !each.isEmpty())
+                        .orElse(Map.of(instance, whole))));
         return health;
     }
 
     /// What the deployments wait for that have not started for a minute, by their names.
     public Map<String, String> stalled() {
         Map<String, String> reasons = new TreeMap<>();
-        all.forEach((instance, group) -> group.reconcilers().forEach(here -> here.stalled(STALLED).ifPresent(why -> reasons.put(instance, why))));
+        all.forEach((instance, group) -> group.reconcilers()
+                .forEach(here -> here.stalled(STALLED).ifPresent(why -> reasons.put(instance, why))));
         return reasons;
     }
 
@@ -276,7 +279,11 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
                 .filter(running -> !running.isWithdrawn())
                 .map(Running::container)
                 .toList();
-        return found.stream().filter(one -> one.id().equals(name)).findFirst().or(() -> found.stream().findFirst()).or(() -> jobs.find(name));
+        return found.stream()
+                .filter(one -> one.id().equals(name))
+                .findFirst()
+                .or(() -> found.stream().findFirst())
+                .or(() -> jobs.find(name));
     }
 
     @Override

@@ -43,8 +43,13 @@ final class PeerReplicas {
     /// @param local the numbers of the other replicas on this node
     int number(Deployment deployment, int had, Set<Integer> local) {
         if (deployment.replication().stateful()) {
-            return 1 + deployment.replication().ordinal().orElseThrow(() -> new IllegalStateException(
-                    "%s is stateful, but was not signed so. Deploy it again.".formatted(deployment.instance())));
+            return 1
+                    + deployment
+                            .replication()
+                            .ordinal()
+                            .orElseThrow(() ->
+                                    new IllegalStateException("%s is stateful, but was not signed so. Deploy it again."
+                                            .formatted(deployment.instance())));
         }
         if (deployment.singleton()) {
             return 1;
@@ -62,7 +67,9 @@ final class PeerReplicas {
         }
         List<String> dealt = dealt(deployment);
         // A node that cannot run its replica is dealt a number too, but others make up for it.
-        int most = deployment.replicas() == Deployment.EVERYWHERE ? dealt.size() : Math.min(dealt.size(), deployment.replicas());
+        int most = deployment.replicas() == Deployment.EVERYWHERE
+                ? dealt.size()
+                : Math.min(dealt.size(), deployment.replicas());
         List<Integer> free = IntStream.rangeClosed(1, most)
                 .filter(number -> !taken.contains(number))
                 .boxed()
@@ -100,7 +107,9 @@ final class PeerReplicas {
 
     /// A replica with a local volume keeps the number of its data.
     private Optional<Integer> bound(Deployment deployment) {
-        if (!deployment.hasLocalVolume() || deployment.hasSharedVolume() || deployment.replicas() == Deployment.EVERYWHERE) {
+        if (!deployment.hasLocalVolume()
+                || deployment.hasSharedVolume()
+                || deployment.replicas() == Deployment.EVERYWHERE) {
             return Optional.empty();
         }
         return bindings.apply("containers/" + deployment.instance()).stream()
@@ -127,7 +136,9 @@ final class PeerReplicas {
         return !deployment.singleton()
                 && !deployment.replication().stateful()
                 && deployment.volumes().stream()
-                        .allMatch(volume -> volume.readOnly() || volume.kind() == Volume.Kind.MEMORY || (volume.shared() && deployment.replicas() > 1));
+                        .allMatch(volume -> volume.readOnly()
+                                || volume.kind() == Volume.Kind.MEMORY
+                                || (volume.shared() && deployment.replicas() > 1));
     }
 
     /// Whether as many replicas of this revision serve as there should be.

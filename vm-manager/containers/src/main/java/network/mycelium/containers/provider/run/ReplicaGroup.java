@@ -35,7 +35,8 @@ final class ReplicaGroup {
         static Target of(String instance, String directed) {
             try {
                 Document document = Directed.ofInstance(instance, Document.parse(directed));
-                boolean isOrdinal = document.deployment().replication().ordinal().isPresent();
+                boolean isOrdinal =
+                        document.deployment().replication().ordinal().isPresent();
                 return new Target(directed, isOrdinal ? document.text() : directed, Optional.of(document.deployment()));
             } catch (IllegalArgumentException e) {
                 LOG.log(Level.DEBUG, "The document of {0} is invalid: {1}", instance, e.getMessage());
@@ -78,7 +79,8 @@ final class ReplicaGroup {
             target = Target.of(instance, document);
         }
         // After a rollback the count may be that of another document, which allowed more replicas on a node.
-        int replicas = Math.min(count, target.deployment.map(Deployment::perNode).orElse(1));
+        int replicas =
+                Math.min(count, target.deployment.map(Deployment::perNode).orElse(1));
         shrink(replicas);
         Deque<DeploymentReconciler> leaving = new ArrayDeque<>(siblings.all());
         leaving.removeIf(wanted::containsKey);
@@ -143,7 +145,8 @@ final class ReplicaGroup {
                 .filter(one -> one.health().state() != State.HEALTHY || target.hasContainersOf(wanted.get(one)))
                 .forEach(this::update);
         int due = target.deployment
-                .map(deployment -> ReplicaUpdate.due(active.stream().map(this::stage).toList(), deployment.update()))
+                .map(deployment ->
+                        ReplicaUpdate.due(active.stream().map(this::stage).toList(), deployment.update()))
                 .orElse(active.size());
         active.stream().filter(one -> wanted.get(one) != target).limit(due).forEach(this::update);
     }
@@ -178,17 +181,21 @@ final class ReplicaGroup {
         }
         DeploymentReconciler replica = Collections.min(
                 all.keySet(),
-                Comparator.<DeploymentReconciler>comparingInt(one -> WORST_FIRST.indexOf(all.get(one).state()))
+                Comparator.<DeploymentReconciler>comparingInt(
+                                one -> WORST_FIRST.indexOf(all.get(one).state()))
                         .thenComparing(one -> all.get(one).problem().isEmpty()));
         Health worst = all.get(replica);
         if (worst.state() == State.HEALTHY) {
             return worst;
         }
-        long ready = all.values().stream().filter(one -> one.state() == State.HEALTHY).count();
+        long ready = all.values().stream()
+                .filter(one -> one.state() == State.HEALTHY)
+                .count();
         String problem = "%d of its %d replicas are ready".formatted(ready, all.size())
                 + (worst.problem().isEmpty() ? "" : "; " + worst.problem());
         // The node keeps the replicas that it can run.
-        return new Health(worst.state() == State.UNFIT && ready > 0 ? State.FAILED : worst.state(), problem, now.directed);
+        return new Health(
+                worst.state() == State.UNFIT && ready > 0 ? State.FAILED : worst.state(), problem, now.directed);
     }
 
     /// The health of each replica that should run, by the name that [#select] takes; empty if there is only one.
@@ -210,11 +217,14 @@ final class ReplicaGroup {
                         .filter(one -> name.equals(Deployment.instance(one.name(), one.namespace())))
                         .isPresent();
         if (isWhole) {
-            return Stream.concat(active().stream(), siblings.all().stream()).distinct().toList();
+            return Stream.concat(active().stream(), siblings.all().stream())
+                    .distinct()
+                    .toList();
         }
         return siblings.all().stream()
                 .filter(one -> name.equals(instance + "/" + siblings.number(one))
-                        || one.running().stream().anyMatch(running -> running.container().id().equals(name)))
+                        || one.running().stream()
+                                .anyMatch(running -> running.container().id().equals(name)))
                 .toList();
     }
 

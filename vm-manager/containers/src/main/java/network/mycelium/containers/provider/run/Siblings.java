@@ -60,7 +60,9 @@ final class Siblings {
                 .filter(number -> !taken.contains(number))
                 .min(Comparator.naturalOrder())
                 .ifPresent(number -> numbers.put(replica, number));
-        return found.stream().filter(one -> Specs.number(one) == number(replica)).toList();
+        return found.stream()
+                .filter(one -> Specs.number(one) == number(replica))
+                .toList();
     }
 
     private Stream<DeploymentReconciler> others(DeploymentReconciler replica) {
@@ -84,7 +86,8 @@ final class Siblings {
         }
         boolean isServed = others(replica)
                 .flatMap(other -> other.running().stream())
-                .anyMatch(running -> running.replica().filter(LocalReplica::serving).isPresent());
+                .anyMatch(running ->
+                        running.replica().filter(LocalReplica::serving).isPresent());
         if (isServed || others(replica).noneMatch(other -> other.health().state() == State.STARTING)) {
             long end = System.nanoTime() + drain.toNanos();
             replica.running().forEach(running -> running.withdraw(end));

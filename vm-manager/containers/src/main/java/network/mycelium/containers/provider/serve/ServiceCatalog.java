@@ -53,7 +53,9 @@ final class ServiceCatalog {
 
     private Served of(Views.Facts facts, List<ServiceView> targets) {
         Served before = served.get(facts.deployment().key());
-        return before != null && before.facts().equals(facts) && before.targets().equals(targets)
+        return before != null
+                        && before.facts().equals(facts)
+                        && before.targets().equals(targets)
                 ? before
                 : new Served(facts, targets, Views.of(facts, targets));
     }

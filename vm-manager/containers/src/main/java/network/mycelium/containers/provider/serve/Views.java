@@ -92,7 +92,9 @@ final class Views {
                 new Exposure(
                         published(deployment, facts.selected()),
                         planned,
-                        discovery.addressBlocks().stream().map(InetAddress::ofLiteral).toList(),
+                        discovery.addressBlocks().stream()
+                                .map(InetAddress::ofLiteral)
+                                .toList(),
                         discovery.aliases(),
                         discovery.headless(),
                         discovery.externalName(),
@@ -101,7 +103,8 @@ final class Views {
 
     /// A target's replica takes every port of the service. Of a blue-green target, only the active revision serves.
     private static Replica borrowed(Replica replica, ServiceView target, Map<String, Double> loads) {
-        boolean active = !target.policy().blueGreen() || Revisions.active(target).contains(replica);
+        boolean active =
+                !target.policy().blueGreen() || Revisions.active(target).contains(replica);
         return new Replica(
                 replica.name(),
                 replica.node(),
@@ -148,7 +151,11 @@ final class Views {
     }
 
     private static List<Replica> replicas(
-            Deployment deployment, String node, List<LocalReplica> local, List<Instance> told, Map<String, Double> loads) {
+            Deployment deployment,
+            String node,
+            List<LocalReplica> local,
+            List<Instance> told,
+            Map<String, Double> loads) {
         List<Replica> replicas = new ArrayList<>();
         Set<String> names = new HashSet<>();
         local.stream()

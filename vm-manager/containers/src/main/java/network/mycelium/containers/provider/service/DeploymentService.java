@@ -1,10 +1,8 @@
 package network.mycelium.containers.provider.service;
 
-import network.mycelium.containers.provider.job.JobRuns;
-import network.mycelium.containers.provider.deploy.DocumentAdmission;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,11 +25,13 @@ import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.deploy.DocumentAdmission;
 import network.mycelium.containers.provider.deploy.ImagePinning;
 import network.mycelium.containers.provider.deploy.MachineChanges;
 import network.mycelium.containers.provider.deploy.ReportedProblems;
 import network.mycelium.containers.provider.deploy.RolloutWait;
 import network.mycelium.containers.provider.image.ImageHolders;
+import network.mycelium.containers.provider.job.JobRuns;
 import network.mycelium.containers.provider.serve.Services;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.Volumes;
@@ -154,11 +154,14 @@ public final class DeploymentService implements Deployments {
     @Override
     public DeploymentChange scale(String name, int replicas, boolean force) throws RefusedException {
         Object count = replicas == ALL_NODES ? "all" : replicas;
-        Directive signed = director.change(DeploymentDirectives.key(name), _ -> {
+        Directive signed = director.change(
+                DeploymentDirectives.key(name),
+                _ -> {
                     Directive scaled = directives.scaled(name, count);
                     admission.check(DeploymentDirectives.document(scaled).deployment());
                     return scaled;
-                }, force);
+                },
+                force);
         return change(signed, pending(signed), List.of());
     }
 
@@ -182,7 +185,8 @@ public final class DeploymentService implements Deployments {
     }
 
     private DeploymentChange change(Directive signed, Optional<String> pending, List<String> notes) {
-        return new SignedChange(signed, pending, List.copyOf(notes), services, new ImageHolders(engine, director), jobs);
+        return new SignedChange(
+                signed, pending, List.copyOf(notes), services, new ImageHolders(engine, director), jobs);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.service;
 
-import network.mycelium.containers.provider.job.JobRuns;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,11 +13,17 @@ import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.RolloutWait;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.image.ImageHolders;
+import network.mycelium.containers.provider.job.JobRuns;
 import network.mycelium.containers.provider.serve.Services;
 
 /// A signed directive of a deployment, and the waits for its effects.
 record SignedChange(
-        Directive directive, Optional<String> pending, List<String> notes, Services services, ImageHolders holders, JobRuns jobs)
+        Directive directive,
+        Optional<String> pending,
+        List<String> notes,
+        Services services,
+        ImageHolders holders,
+        JobRuns jobs)
         implements DeploymentChange {
     @Override
     public String name() {

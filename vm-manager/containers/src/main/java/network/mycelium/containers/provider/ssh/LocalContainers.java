@@ -1,9 +1,9 @@
 package network.mycelium.containers.provider.ssh;
 
-import network.mycelium.containers.runtime.log.LogQuery;
 import java.io.IOException;
 import java.util.Optional;
 import network.mycelium.containers.runtime.Container;
+import network.mycelium.containers.runtime.log.LogQuery;
 
 /// The containers that run on this node. A service; thread-safe.
 public interface LocalContainers {

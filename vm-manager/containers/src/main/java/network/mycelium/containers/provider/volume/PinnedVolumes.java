@@ -85,7 +85,11 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             StateBinding binding = states.acquire(key);
             if (deployment.hasSharedVolume()) {
                 new SharedVolumes(states, binding.owner())
-                        .check(deployment, binding.start(), sharing(deployment.namespace()), volumes.store().names());
+                        .check(
+                                deployment,
+                                binding.start(),
+                                sharing(deployment.namespace()),
+                                volumes.store().names());
             }
             prepare(deployment, binding.start());
         }
@@ -115,7 +119,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         List<VolumeName> own = volumes.store().names().stream()
                 .flatMap(name -> VolumeName.parse(name).stream())
                 .filter(name -> name.instance().equals(instance)
-                        || (deployment.hasSharedVolume() && name.instance().equals(Volume.sharedOwner(deployment.namespace()))))
+                        || (deployment.hasSharedVolume()
+                                && name.instance().equals(Volume.sharedOwner(deployment.namespace()))))
                 .filter(name -> name.in(deployment).isPresent()
                         || VolumeStore.original(name.source()).equals(name.source()))
                 .toList();
@@ -159,7 +164,9 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
 
     private static Optional<Deployment> deployment(Directive directive) {
         try {
-            return Directed.document(directive).map(text -> Directed.ofInstance(directive.instance(), Document.parse(text)).deployment());
+            return Directed.document(directive)
+                    .map(text -> Directed.ofInstance(directive.instance(), Document.parse(text))
+                            .deployment());
         } catch (IllegalArgumentException e) {
             LOG.log(Level.DEBUG, "{0} cannot be read: {1}", directive.key(), e.getMessage());
             return Optional.empty();
@@ -201,7 +208,9 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         List<VolumeInfo> all = volumes.store().describe();
         Map<String, Directive> directives = new HashMap<>();
         if (!all.isEmpty()) {
-            director.directives().stream().flatMap(one -> Ordinals.expand(one).stream()).forEach(one -> directives.put(one.key(), one));
+            director.directives().stream()
+                    .flatMap(one -> Ordinals.expand(one).stream())
+                    .forEach(one -> directives.put(one.key(), one));
         }
         List<StateCopy> copies = new ArrayList<>();
         for (VolumeInfo info : all) {

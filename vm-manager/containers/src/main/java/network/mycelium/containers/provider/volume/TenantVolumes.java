@@ -1,10 +1,10 @@
 package network.mycelium.containers.provider.volume;
 
-import network.mycelium.containers.core.Volume;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Quota;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
 import network.mycelium.containers.volumes.VolumeInfo;

@@ -24,21 +24,29 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
     String choose(Arguments a) throws RefusedException, CommandException {
         String instance = a.text("DEPLOYMENT");
         Deployment whole = pinned.deployed(instance)
-                .filter(one -> one.hasLocalVolume() && one.replication().ordinal().isEmpty())
+                .filter(one ->
+                        one.hasLocalVolume() && one.replication().ordinal().isEmpty())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "There is no deployment %s with a local volume. See `volume list`.".formatted(instance)));
         NodeReport node = node(a.text("NODE"));
         int replica = replica(a, whole);
         boolean isStateful = whole.replication().stateful();
-        Deployment deployment = !isStateful ? whole : pinned.deployed(instance + "." + replica)
-                .orElseThrow(() -> new IllegalArgumentException("%s has no replica %d.".formatted(instance, replica)));
+        Deployment deployment = !isStateful
+                ? whole
+                : pinned.deployed(instance + "." + replica)
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("%s has no replica %d.".formatted(instance, replica)));
         boolean empty = a.has("--empty");
-        List<Deployment> followers = !deployment.hasSharedVolume() ? List.of() : pinned.sharing(deployment.namespace()).stream()
-                .filter(one -> !one.instance().equals(instance) && !owners(one, 0).contains(node.peer()))
-                .toList();
+        List<Deployment> followers = !deployment.hasSharedVolume()
+                ? List.of()
+                : pinned.sharing(deployment.namespace()).stream()
+                        .filter(one -> !one.instance().equals(instance)
+                                && !owners(one, 0).contains(node.peer()))
+                        .toList();
         StringBuilder plan = new StringBuilder(plan(deployment, isStateful ? 0 : replica, node, empty));
         for (Deployment follower : followers) {
-            plan.append(" %s shares its volumes, and follows to %s".formatted(follower.instance(), plan(follower, 0, node, lacksData(follower, node))));
+            plan.append(" %s shares its volumes, and follows to %s"
+                    .formatted(follower.instance(), plan(follower, 0, node, lacksData(follower, node))));
         }
         Confirmation.requireYes(a.has("--yes"), "%s would %s".formatted(deployment.instance(), plan));
         for (Deployment follower : followers) {
@@ -84,8 +92,11 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
     /// The copies on all nodes that the deployment could run from.
     private List<Located> usable(Deployment deployment) {
         return states.copies().stream()
-                .filter(one -> one.copy().kind().equals(PinnedVolumes.KIND) && one.copy().use() == StateCopy.Use.PRIMARY)
-                .filter(one -> VolumeName.parse(one.copy().name()).flatMap(name -> name.in(deployment)).isPresent())
+                .filter(one -> one.copy().kind().equals(PinnedVolumes.KIND)
+                        && one.copy().use() == StateCopy.Use.PRIMARY)
+                .filter(one -> VolumeName.parse(one.copy().name())
+                        .flatMap(name -> name.in(deployment))
+                        .isPresent())
                 .toList();
     }
 
@@ -95,17 +106,21 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
 
     private String plan(Deployment deployment, int replica, NodeReport node, boolean empty) {
         List<Located> usable = usable(deployment);
-        List<Located> chosen = usable.stream().filter(one -> one.peer().equals(node.peer())).toList();
+        List<Located> chosen =
+                usable.stream().filter(one -> one.peer().equals(node.peer())).toList();
         if (!empty && chosen.isEmpty()) {
             throw new IllegalArgumentException("%s has no volume of %s. Import one there, or add --empty."
                     .formatted(node.name(), deployment.instance()));
         }
         List<Located> shared = chosen.stream()
-                .filter(one -> VolumeName.parse(one.copy().name()).flatMap(VolumeName::sharedIn).isPresent())
+                .filter(one -> VolumeName.parse(one.copy().name())
+                        .flatMap(VolumeName::sharedIn)
+                        .isPresent())
                 .toList();
         if (empty && !shared.isEmpty()) {
             throw new IllegalArgumentException(
-                    "--empty does not replace a shared volume. Remove %s first, or omit --empty.".formatted(described(shared)));
+                    "--empty does not replace a shared volume. Remove %s first, or omit --empty."
+                            .formatted(described(shared)));
         }
         List<String> owners = owners(deployment, replica);
         String left = described(usable.stream()
@@ -120,14 +135,19 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
         return deployment.volumes().stream()
                 .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
                 .map(volume -> VolumeName.of(deployment, volume).toString())
-                .filter(name -> chosen.stream().noneMatch(one -> one.copy().name().equals(name)))
+                .filter(name ->
+                        chosen.stream().noneMatch(one -> one.copy().name().equals(name)))
                 .map(" %s is not on that node, and starts empty."::formatted)
                 .collect(Collectors.joining());
     }
 
     static String described(List<Located> copies) {
         return copies.stream()
-                .map(one -> "%s on %s (%s)".formatted(one.copy().name(), one.node(), Sizes.text(one.copy().bytes())))
+                .map(one -> "%s on %s (%s)"
+                        .formatted(
+                                one.copy().name(),
+                                one.node(),
+                                Sizes.text(one.copy().bytes())))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -270,7 +270,9 @@ public final class VolumeCommands implements CommandGroup {
     /// The keys of the instances that may start from a volume.
     private List<String> users(VolumeName name) {
         return name.sharedIn()
-                .map(namespace -> pinned.sharing(namespace).stream().map(user -> key(user.instance())).toList())
+                .map(namespace -> pinned.sharing(namespace).stream()
+                        .map(user -> key(user.instance()))
+                        .toList())
                 .orElse(List.of(name.key()));
     }
 

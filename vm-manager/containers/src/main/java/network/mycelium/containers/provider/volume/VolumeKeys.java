@@ -50,7 +50,8 @@ public final class VolumeKeys {
     }
 
     private static boolean exists(String name, SealedStatements sealed) {
-        return sealed.of(SealedStatements.SECRET).stream().anyMatch(statement -> statement.key().equals(name));
+        return sealed.of(SealedStatements.SECRET).stream()
+                .anyMatch(statement -> statement.key().equals(name));
     }
 
     /// @return the volume's key; empty if it is not encrypted

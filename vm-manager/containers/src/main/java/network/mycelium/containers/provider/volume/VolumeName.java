@@ -7,7 +7,8 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directive.Directed;
 
-/// The name of a volume on a node: `DEPLOYMENT_SOURCE`. Names of deployments have no underscore. A stateful replica has its
+/// The name of a volume on a node: `DEPLOYMENT_SOURCE`. Names of deployments have no underscore. A stateful replica has
+/// its
 /// instance in place of the deployment, and a shared volume has [Volume#sharedOwner].
 record VolumeName(String instance, String source) {
     private static final Pattern FORM = Pattern.compile("([a-z0-9][a-z0-9.-]*)_([A-Za-z0-9][A-Za-z0-9._-]*)");

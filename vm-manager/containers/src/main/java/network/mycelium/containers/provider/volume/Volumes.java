@@ -1,6 +1,5 @@
 package network.mycelium.containers.provider.volume;
 
-import network.mycelium.containers.provider.namespace.Tenants;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -16,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.volumes.Encryption;
 import network.mycelium.containers.volumes.HostPaths;

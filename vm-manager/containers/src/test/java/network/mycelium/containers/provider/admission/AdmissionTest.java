@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.admission;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,19 +16,18 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.namespace.Quota;
+import network.mycelium.containers.provider.namespace.Quota.Resource;
 import network.mycelium.containers.provider.namespace.QuotaLedger;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import network.mycelium.containers.provider.namespace.Quota.Resource;
 
 class AdmissionTest {
-    private static final Quota QUOTA =
-            new Quota(Map.of(Resource.MEMORY, 1L << 30, Resource.REPLICAS, 6L, Resource.VOLUMES, 3L << 30), 1L << 30, List.of());
+    private static final Quota QUOTA = new Quota(
+            Map.of(Resource.MEMORY, 1L << 30, Resource.REPLICAS, 6L, Resource.VOLUMES, 3L << 30), 1L << 30, List.of());
 
     private static Deployment tenant(String name, String more) {
-        Map<String, Object> fields = new HashMap<>(Map.of("name", name, "namespace", "shop", "image", "app", "security", Map.of("userNamespace", true)));
+        Map<String, Object> fields = new HashMap<>(
+                Map.of("name", name, "namespace", "shop", "image", "app", "security", Map.of("userNamespace", true)));
         fields.putAll(Document.fieldsOf("{" + more.replace('\'', '"') + "}"));
         return Document.of(fields).deployment();
     }
@@ -37,22 +39,37 @@ class AdmissionTest {
     @Test
     void a_change_beyond_the_quota_is_refused_with_the_numbers() {
         List<Deployment> members = List.of(tenant("web", "'replicas': 3"));
-        assertThat(Admission.refusal(QUOTA, members, tenant("web", "'replicas': 4"))).isEmpty();
-        assertThat(Admission.refusal(QUOTA, members, tenant("db", "'replicas': 2")).orElseThrow())
+        assertThat(Admission.refusal(QUOTA, members, tenant("web", "'replicas': 4")))
+                .isEmpty();
+        assertThat(Admission.refusal(QUOTA, members, tenant("db", "'replicas': 2"))
+                        .orElseThrow())
                 .startsWith("the memory quota of the namespace shop permits 1 of 2 replicas");
-        assertThat(Admission.refusal(QUOTA, members, tenant("sum", "'job': {'parallelism': 4}, 'resources': {'memoryMiB': 8}")).orElseThrow())
+        assertThat(Admission.refusal(
+                                QUOTA,
+                                members,
+                                tenant("sum", "'job': {'parallelism': 4}, 'resources': {'memoryMiB': 8}"))
+                        .orElseThrow())
                 .startsWith("the replica quota of the namespace shop permits 3 of 4");
-        assertThat(Admission.refusal(QUOTA, List.of(), tenant("db", "'replicas': 4, 'volumes': [{'source': 'd', 'target': '/d'}]")).orElseThrow())
+        assertThat(Admission.refusal(
+                                QUOTA,
+                                List.of(),
+                                tenant("db", "'replicas': 4, 'volumes': [{'source': 'd', 'target': '/d'}]"))
+                        .orElseThrow())
                 .startsWith("the volume quota of the namespace shop permits 3 of 4");
-        assertThat(Admission.refusal(QUOTA, members, tenant("db", "'sidecars': [{'name': 's', 'image': 'app', 'resources': {'memoryMiB': 8}}]")))
+        assertThat(Admission.refusal(
+                        QUOTA,
+                        members,
+                        tenant("db", "'sidecars': [{'name': 's', 'image': 'app', 'resources': {'memoryMiB': 8}}]")))
                 .isPresent();
     }
 
     @Test
     void a_namespace_above_its_quota_can_shrink() {
         List<Deployment> members = List.of(tenant("a", "'replicas': 4"), tenant("b", "'replicas': 3"));
-        assertThat(Admission.refusal(QUOTA, members, tenant("b", "'replicas': 2"))).isEmpty();
-        assertThat(Admission.refusal(QUOTA, members, tenant("b", "'replicas': 4"))).isPresent();
+        assertThat(Admission.refusal(QUOTA, members, tenant("b", "'replicas': 2")))
+                .isEmpty();
+        assertThat(Admission.refusal(QUOTA, members, tenant("b", "'replicas': 4")))
+                .isPresent();
     }
 
     @Test
@@ -60,15 +77,24 @@ class AdmissionTest {
         Seeds.each(50, seed -> {
             var random = new Random(seed);
             List<Deployment> signed = IntStream.range(0, 5)
-                    .mapToObj(i -> tenant("d" + i, "'replicas': %d, 'resources': {'memoryMiB': %d}".formatted(random.nextInt(1, 4), random.nextInt(4, 340))))
+                    .mapToObj(i -> tenant(
+                            "d" + i,
+                            "'replicas': %d, 'resources': {'memoryMiB': %d}"
+                                    .formatted(random.nextInt(1, 4), random.nextInt(4, 340))))
                     .toList();
             var ledger = new QuotaLedger(QUOTA, signed);
-            ToLongFunction<Deployment> granted = each -> ledger.grant(each).orElseThrow().replicas();
-            assertThat(signed).allMatch(each -> Admission.refusal(QUOTA, List.of(), each).isEmpty());
+            ToLongFunction<Deployment> granted =
+                    each -> ledger.grant(each).orElseThrow().replicas();
+            assertThat(signed)
+                    .allMatch(each -> Admission.refusal(QUOTA, List.of(), each).isEmpty());
             assertThat(signed.stream().mapToLong(granted).sum()).isLessThanOrEqualTo(6);
-            assertThat(signed.stream().mapToLong(each -> granted.applyAsLong(each) * each.resources().memoryMiB()).sum())
+            assertThat(signed.stream()
+                            .mapToLong(each ->
+                                    granted.applyAsLong(each) * each.resources().memoryMiB())
+                            .sum())
                     .isLessThanOrEqualTo(1024);
-            assertThat(granted.applyAsLong(signed.getFirst())).isEqualTo(signed.getFirst().replicas());
+            assertThat(granted.applyAsLong(signed.getFirst()))
+                    .isEqualTo(signed.getFirst().replicas());
         });
     }
 
@@ -84,7 +110,9 @@ class AdmissionTest {
                         "class", "'class': 'critical-infrastructure'",
                         "replicas", "'replicas': 'all'",
                         "resources.memoryMiB", "'resources': {'memoryMiB': 'unlimited'}")
-                .forEach((field, text) -> assertThat(Admission.refusal(QUOTA, List.of(), tenant("web", text)).orElseThrow()).startsWith(field + ": "));
+                .forEach((field, text) -> assertThat(Admission.refusal(QUOTA, List.of(), tenant("web", text))
+                                .orElseThrow())
+                        .startsWith(field + ": "));
     }
 
     @Test
@@ -92,23 +120,29 @@ class AdmissionTest {
         Deployment web = tenant("web", "'dependsOn': {'app': 'healthy', 'absent': 'started'}");
         Deployment app = tenant("app", "'dependsOn': {'db.shop': 'started'}");
         assertThat(graph(web, app, tenant("db", "")).cycle("web.shop")).isEmpty();
-        assertThat(graph(web, app, tenant("db", "'dependsOn': {'web': 'started'}")).cycle("db.shop"))
+        assertThat(graph(web, app, tenant("db", "'dependsOn': {'web': 'started'}"))
+                        .cycle("db.shop"))
                 .contains("the dependencies form a cycle: db.shop -> web.shop -> app.shop -> db.shop");
-        assertThatThrownBy(() -> tenant("web", "'dependsOn': {'web': 'started'}")).hasMessageContaining("cannot depend on itself");
+        assertThatThrownBy(() -> tenant("web", "'dependsOn': {'web': 'started'}"))
+                .hasMessageContaining("cannot depend on itself");
     }
 
     @Test
     void only_a_job_completes() {
         DependencyGraph graph = graph(tenant("db", ""), tenant("migrate", "'job': {}"));
-        assertThat(graph.mismatch(new Dependency("db.shop", Dependency.Condition.COMPLETED))).isPresent();
-        assertThat(graph.mismatch(new Dependency("migrate.shop", Dependency.Condition.HEALTHY))).isPresent();
-        assertThat(graph.mismatch(new Dependency("migrate.shop", Dependency.Condition.COMPLETED))).isEmpty();
+        assertThat(graph.mismatch(new Dependency("db.shop", Dependency.Condition.COMPLETED)))
+                .isPresent();
+        assertThat(graph.mismatch(new Dependency("migrate.shop", Dependency.Condition.HEALTHY)))
+                .isPresent();
+        assertThat(graph.mismatch(new Dependency("migrate.shop", Dependency.Condition.COMPLETED)))
+                .isEmpty();
     }
 
     @Test
     void a_scope_includes_only_its_namespaces() {
         var scope = new NamespaceScope(List.of("shop"));
         assertThat(List.of("web.shop", "web.shop/2")).allMatch(scope::includesDeployment);
-        assertThat(List.of("web", "shop", "web.blog", "web/x.shop", "web.blog.shop")).noneMatch(scope::includesDeployment);
+        assertThat(List.of("web", "shop", "web.blog", "web/x.shop", "web.blog.shop"))
+                .noneMatch(scope::includesDeployment);
     }
 }

@@ -31,8 +31,7 @@ class DeploymentAddressesTest {
 
     @Test
     void replicas_keep_their_addresses_and_no_other_service_gets_them() {
-        List<String> few =
-                deploy("web", "'image':'a','replicas':8").discovery().addressBlocks();
+        List<String> few = deploy("web", "'image':'a','replicas':8").discovery().addressBlocks();
         Deployment web = deploy("web", "'image':'a','replicas':55");
         List<String> all = new ArrayList<>(web.discovery().addressBlocks());
         assertThat(all).hasSize(6).startsWith(few.getFirst());

@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -7,8 +10,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CronScheduleTest {
     private static List<String> next(String expression, String zone, String from, int count) {
@@ -65,7 +66,15 @@ class CronScheduleTest {
 
     @Test
     void an_invalid_expression_is_refused() {
-        for (String invalid : List.of("* * * *", "61 * * * *", "0 0 30 2 *", "0 0 0 * * *", "@reboot", "*/0 * * * *", "a b c d e", "1- * * * *")) {
+        for (String invalid : List.of(
+                "* * * *",
+                "61 * * * *",
+                "0 0 30 2 *",
+                "0 0 0 * * *",
+                "@reboot",
+                "*/0 * * * *",
+                "a b c d e",
+                "1- * * * *")) {
             assertThatThrownBy(() -> CronSchedule.check(invalid))
                     .as(invalid)
                     .isInstanceOf(IllegalArgumentException.class)

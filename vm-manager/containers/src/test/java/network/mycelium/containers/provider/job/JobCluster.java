@@ -1,5 +1,7 @@
 package network.mycelium.containers.provider.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import network.mycelium.containers.core.Job;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /// Nodes that run one job against a simulated compare-and-set store, in steps of one second.
 final class JobCluster {
@@ -52,10 +53,12 @@ final class JobCluster {
         private void step(JobRecord before) {
             Map<Long, Outcome> local = new HashMap<>();
             programs.forEach((id, program) -> local.put(
-                    id, seconds < program.endsAt ? new Outcome.Pending() : new Outcome.Exited(program.code, "it exited")));
+                    id,
+                    seconds < program.endsAt ? new Outcome.Pending() : new Outcome.Exited(program.code, "it exited")));
             JobRecord next = planner.step(
                     before,
-                    new JobPlanner.Situation(time.plus(skew), TimeUnit.SECONDS.toNanos(seconds), local, job.width(), job.width()));
+                    new JobPlanner.Situation(
+                            time.plus(skew), TimeUnit.SECONDS.toNanos(seconds), local, job.width(), job.width()));
             if (!next.equals(before)) {
                 if (!before.equals(value)) {
                     return;
@@ -115,7 +118,9 @@ final class JobCluster {
             List<Node> order = new ArrayList<>(nodes);
             Collections.shuffle(order, random);
             // Some have read before another one wrote.
-            order.stream().filter(node -> node.connected).forEach(node -> node.step(random.nextInt(3) == 0 ? early : value));
+            order.stream()
+                    .filter(node -> node.connected)
+                    .forEach(node -> node.step(random.nextInt(3) == 0 ? early : value));
         }
     }
 

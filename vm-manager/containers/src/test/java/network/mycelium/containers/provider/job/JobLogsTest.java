@@ -1,5 +1,8 @@
 package network.mycelium.containers.provider.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,8 +10,6 @@ import java.nio.file.Path;
 import network.mycelium.containers.runtime.log.LogQuery;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.io.ByteArrayInputStream;
 
 class JobLogsTest {
     @Test
@@ -23,7 +24,9 @@ class JobLogsTest {
         Files.writeString(directory.resolve("sum_0a1b2c3d_1"), "a\nb\nc\n");
         var logs = new JobLogs(directory);
         assertThat(logs.read("sum", LogQuery.last(2)).orElseThrow()).asString().isEqualTo("b\nc\n");
-        assertThat(logs.read("sum_0a1b2c3d_1", LogQuery.ALL).orElseThrow()).asString().isEqualTo("a\nb\nc\n");
+        assertThat(logs.read("sum_0a1b2c3d_1", LogQuery.ALL).orElseThrow())
+                .asString()
+                .isEqualTo("a\nb\nc\n");
         assertThat(logs.read("su", LogQuery.ALL)).isEmpty();
     }
 }

@@ -1,14 +1,15 @@
 package network.mycelium.containers.provider.job;
 
-import org.junit.jupiter.api.Tag;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Random;
 import network.mycelium.containers.core.Job;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class JobPlannerTest {
     private static final String START = "2026-05-05T10:00:10Z";
@@ -39,7 +40,9 @@ class JobPlannerTest {
         cluster.exitCode = _ -> 7;
         cluster.pass(60);
         assertThat(cluster.started).hasSize(3);
-        assertThat(cluster.runs.get(1L)).returns(JobRun.Status.FAILED, JobRun::status).returns(7, JobRun::exit);
+        assertThat(cluster.runs.get(1L))
+                .returns(JobRun.Status.FAILED, JobRun::status)
+                .returns(7, JobRun::exit);
 
         cluster.exitCode = _ -> 0;
         cluster.write(cluster.stored().request());
@@ -69,7 +72,9 @@ class JobPlannerTest {
         assertThat(cluster.started).hasSize(1);
         cluster.busy().connected = false;
         cluster.pass(140);
-        assertThat(cluster.runs.get(1L).attempts()).extracting(Attempt::status).containsExactly(Attempt.Status.LOST, Attempt.Status.SUCCEEDED);
+        assertThat(cluster.runs.get(1L).attempts())
+                .extracting(Attempt::status)
+                .containsExactly(Attempt.Status.LOST, Attempt.Status.SUCCEEDED);
     }
 
     @Test
@@ -95,7 +100,9 @@ class JobPlannerTest {
         cluster.revise(new Job(1, 1, 1, 0, "", ZoneOffset.UTC));
         cluster.nodes.getLast().reboot();
         cluster.pass(60);
-        assertThat(cluster.runs.values()).extracting(JobRun::status).containsExactly(JobRun.Status.REPLACED, JobRun.Status.SUCCEEDED);
+        assertThat(cluster.runs.values())
+                .extracting(JobRun::status)
+                .containsExactly(JobRun.Status.REPLACED, JobRun.Status.SUCCEEDED);
         assertThat(cluster.stored().succeeded()).isEqualTo(2);
     }
 
@@ -121,7 +128,8 @@ class JobPlannerTest {
         cluster.pass(120);
         cluster.time = cluster.time.minusSeconds(120);
         cluster.pass(180);
-        assertThat(cluster.triggers()).containsExactly("2026-05-05T10:01:00Z", "2026-05-05T10:02:00Z", "2026-05-05T10:03:00Z");
+        assertThat(cluster.triggers())
+                .containsExactly("2026-05-05T10:01:00Z", "2026-05-05T10:02:00Z", "2026-05-05T10:03:00Z");
     }
 
     @Test
@@ -156,8 +164,10 @@ class JobPlannerTest {
                 }
                 cluster.pass(20);
             }
-            assertThat(cluster.triggers()).containsExactly("2026-10-25T00:50:00Z", "2026-10-25T01:00:00Z", "2026-10-25T01:10:00Z");
-            assertThat(cluster.runs.values()).allMatch(run -> run.done().size() == 3 && run.exit() == 0 && !run.isRunning());
+            assertThat(cluster.triggers())
+                    .containsExactly("2026-10-25T00:50:00Z", "2026-10-25T01:00:00Z", "2026-10-25T01:10:00Z");
+            assertThat(cluster.runs.values())
+                    .allMatch(run -> run.done().size() == 3 && run.exit() == 0 && !run.isRunning());
         });
     }
 }

@@ -106,7 +106,9 @@ class AnnouncedReplicaTest {
         Running old = runs(0, before, 1);
         assertThat(replicas(1).allServe(before)).isTrue();
         assertThat(replicas(1).allServe(now)).isFalse();
-        assertThat(replicas(1).number(now, 0, Set.of())).as("nobody has the first number").isEqualTo(1);
+        assertThat(replicas(1).number(now, 0, Set.of()))
+                .as("nobody has the first number")
+                .isEqualTo(1);
         old.withdraw(0);
         runs(1, now, 1);
         assertThat(replicas(0).allServe(now)).isTrue();

@@ -52,7 +52,13 @@ class PeerReplicasTest {
                 .of("web", Needs.NONE, Spread.NODES, List.of());
         return new PeerReplicas(
                 answering(Directory.class, Map.of("find", told)),
-                answering(Director.class, Map.of("directives", List.of(directive), "replicas", placed.stream().collect(Collectors.toMap(peer -> peer, _ -> 1)))),
+                answering(
+                        Director.class,
+                        Map.of(
+                                "directives",
+                                List.of(directive),
+                                "replicas",
+                                placed.stream().collect(Collectors.toMap(peer -> peer, _ -> 1)))),
                 key -> List.of(),
                 node);
     }
@@ -69,8 +75,10 @@ class PeerReplicasTest {
     @Test
     void two_that_begin_at_once_take_different_numbers_whoever_each_heard_of_first() {
         Deployment web = deployment(WEB);
-        assertThat(on(FIRST, List.of(FIRST, SECOND), List.of()).number(web, 0, Set.of())).isEqualTo(1);
-        assertThat(on(SECOND, List.of(SECOND, FIRST), List.of()).number(web, 0, Set.of())).isEqualTo(2);
+        assertThat(on(FIRST, List.of(FIRST, SECOND), List.of()).number(web, 0, Set.of()))
+                .isEqualTo(1);
+        assertThat(on(SECOND, List.of(SECOND, FIRST), List.of()).number(web, 0, Set.of()))
+                .isEqualTo(2);
     }
 
     @Test

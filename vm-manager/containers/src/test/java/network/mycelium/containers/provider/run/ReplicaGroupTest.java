@@ -64,7 +64,8 @@ class ReplicaGroupTest {
     }
 
     private FakeContainer container(String id, String document, int number) {
-        var container = new FakeContainer(id, Map.of(Specs.DOCUMENT, document, "mycelium.number", Integer.toString(number)));
+        var container =
+                new FakeContainer(id, Map.of(Specs.DOCUMENT, document, "mycelium.number", Integer.toString(number)));
         container.condition = born;
         return container;
     }
@@ -112,13 +113,20 @@ class ReplicaGroupTest {
     void scaling_adds_free_numbers_and_removes_the_highest() {
         begin("web", WEB, 3);
         awaitHealthy("web-1-r1", "web-2-r1", "web-3-r1");
-        assertThat(group.select("web/2").getFirst().running().getFirst().container().id()).isEqualTo("web-2-r1");
+        assertThat(group.select("web/2")
+                        .getFirst()
+                        .running()
+                        .getFirst()
+                        .container()
+                        .id())
+                .isEqualTo("web-2-r1");
 
         group.want(WEB, 1);
         awaitHealthy("web-1-r1");
 
         group.want(WEB, 110);
-        awaitHealthy(IntStream.rangeClosed(1, 110).mapToObj("web-%d-r1"::formatted).toArray(String[]::new));
+        awaitHealthy(
+                IntStream.rangeClosed(1, 110).mapToObj("web-%d-r1"::formatted).toArray(String[]::new));
 
         group.drop();
         await().atMost(Duration.ofMinutes(2)).until(() -> !group.isThere());

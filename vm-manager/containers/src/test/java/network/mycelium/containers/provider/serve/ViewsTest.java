@@ -31,8 +31,15 @@ class ViewsTest {
         return new LocalReplica(deployment, "web-1", 1, InetAddress.ofLiteral(address), serving, "id");
     }
 
-    private static ServiceView view(Deployment deployment, int wanted, String node, List<LocalReplica> local, List<Instance> told, Map<String, Double> loads) {
-        return Views.of(new Views.Facts(deployment, wanted, node, local, told, loads, true, Optional.empty()), List.of());
+    private static ServiceView view(
+            Deployment deployment,
+            int wanted,
+            String node,
+            List<LocalReplica> local,
+            List<Instance> told,
+            Map<String, Double> loads) {
+        return Views.of(
+                new Views.Facts(deployment, wanted, node, local, told, loads, true, Optional.empty()), List.of());
     }
 
     @Test

@@ -44,7 +44,9 @@ class SharedVolumesTest {
                                 "bindings",
                                 _ -> List.of(new StateBinding("key", 0, owner, List.of(), "", Start.NEW)),
                                 "copies",
-                                _ -> Stream.of(holders).map(node -> new Located(node, node, false, copy, Role.CURRENT)).toList())),
+                                _ -> Stream.of(holders)
+                                        .map(node -> new Located(node, node, false, copy, Role.CURRENT))
+                                        .toList())),
                 "oak");
     }
 
@@ -68,7 +70,9 @@ class SharedVolumesTest {
     void only_an_operator_starts_it_empty_beside_a_copy_on_an_unreachable_node() {
         assertThatThrownBy(() -> onOak("oak", "elm").check(web, Start.NEW, users, List.of()))
                 .hasMessageContaining(NAME + " is on elm");
-        assertThatCode(() -> onOak("oak", "elm").check(web, Start.EMPTY, users, List.of())).doesNotThrowAnyException();
-        assertThatCode(() -> onOak("oak").check(web, Start.NEW, users, List.of())).doesNotThrowAnyException();
+        assertThatCode(() -> onOak("oak", "elm").check(web, Start.EMPTY, users, List.of()))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> onOak("oak").check(web, Start.NEW, users, List.of()))
+                .doesNotThrowAnyException();
     }
 }

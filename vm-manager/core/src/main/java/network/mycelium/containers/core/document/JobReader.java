@@ -1,6 +1,5 @@
 package network.mycelium.containers.core.document;
 
-import network.mycelium.containers.core.Volume;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import network.mycelium.containers.core.Dependency;
 import network.mycelium.containers.core.Dependency.Condition;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Job;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.support.json.Fields;
 
 /// Reads the fields `job` and `dependsOn`.
@@ -58,7 +58,8 @@ final class JobReader {
         if (!PortReader.all(document).isEmpty()) {
             throw document.fault("ports", "a job has no service, so it cannot have ports");
         }
-        if (job.width() > 1 && FileReader.volumes(document).stream().anyMatch(each -> each.kind() == Volume.Kind.LOCAL)) {
+        if (job.width() > 1
+                && FileReader.volumes(document).stream().anyMatch(each -> each.kind() == Volume.Kind.LOCAL)) {
             throw document.fault("volumes", "a job with a local volume requires a parallelism of 1");
         }
         if (document.has("restart") && !document.isText("restart", "never")) {

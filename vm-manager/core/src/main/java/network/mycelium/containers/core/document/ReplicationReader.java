@@ -37,7 +37,9 @@ final class ReplicationReader {
                     "replicas on one node would write to the same local volume: "
                             + "set \"stateful\" to give each its own, or \"shared\" on the volume");
         }
-        if (replication.perNode() > 1 && (deployment.replicas() == Deployment.EVERYWHERE || deployment.job().isPresent())) {
+        if (replication.perNode() > 1
+                && (deployment.replicas() == Deployment.EVERYWHERE
+                        || deployment.job().isPresent())) {
             throw fields.fault("placement.perNode", "a job or \"replicas\": \"all\" runs one replica on a node");
         }
     }

@@ -15,7 +15,8 @@ class ReplicationReaderTest {
     private static final String HOST = "'volumes': [{'kind': 'host', 'source': '/srv', 'target': '/data'}]";
 
     private static Deployment read(String fields) {
-        return Document.parse(("{'name': 'db', 'image': 'a', " + fields + "}").replace('\'', '"')).deployment();
+        return Document.parse(("{'name': 'db', 'image': 'a', " + fields + "}").replace('\'', '"'))
+                .deployment();
     }
 
     @Test
@@ -44,15 +45,25 @@ class ReplicationReaderTest {
     @Test
     void contradictions_are_refused_with_their_field() {
         Map.of(
-                        LOCAL + ", 'placement': {'perNode': 2}", "placement.perNode",
-                        "'replicas': 'all', 'placement': {'perNode': 2}", "placement.perNode",
-                        "'stateful': true, 'replicas': 'all'", "replicas",
-                        "'stateful': true, 'singleton': true", "singleton",
-                        "'stateful': true, 'update': {'strategy': 'blue-green'}", "update.strategy",
-                        SHARED + ", 'stateful': true", "volumes",
-                        SHARED + ", 'replicas': 2, 'imageVolumes': ['/other']", "replicas",
-                        "'volumes': [{'target': '/tmp', 'shared': true}]", "volumes[0].shared",
-                        "'ordinal': 1", "ordinal")
-                .forEach((fields, path) -> assertThatThrownBy(() -> read(fields)).hasMessageStartingWith(path));
+                        LOCAL + ", 'placement': {'perNode': 2}",
+                        "placement.perNode",
+                        "'replicas': 'all', 'placement': {'perNode': 2}",
+                        "placement.perNode",
+                        "'stateful': true, 'replicas': 'all'",
+                        "replicas",
+                        "'stateful': true, 'singleton': true",
+                        "singleton",
+                        "'stateful': true, 'update': {'strategy': 'blue-green'}",
+                        "update.strategy",
+                        SHARED + ", 'stateful': true",
+                        "volumes",
+                        SHARED + ", 'replicas': 2, 'imageVolumes': ['/other']",
+                        "replicas",
+                        "'volumes': [{'target': '/tmp', 'shared': true}]",
+                        "volumes[0].shared",
+                        "'ordinal': 1",
+                        "ordinal")
+                .forEach(
+                        (fields, path) -> assertThatThrownBy(() -> read(fields)).hasMessageStartingWith(path));
     }
 }

@@ -79,8 +79,8 @@ class MachinesTest {
             Machines machines = lab.machines(runtime, "one", other, container -> {});
             var older = new MachineSpec("web", "guest", 96 << 20, 1, "", Optional.empty());
 
-            String why = assertThrows(IOException.class, () -> machines.start(older))
-                    .getMessage();
+            String why =
+                    assertThrows(IOException.class, () -> machines.start(older)).getMessage();
             assertTrue(why.startsWith("web does not run: qemu-system-x86_64: unsupported machine type"), why);
             assertEquals(List.of(), runtime.containers());
             assertTrue(Files.notExists(folder.resolve("one-m/web")));

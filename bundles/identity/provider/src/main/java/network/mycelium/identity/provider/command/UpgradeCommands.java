@@ -116,7 +116,8 @@ public final class UpgradeCommands implements CommandGroup, Readiness {
 
     private static Map<String, Object> describe(PendingUpgrade.Plan plan) {
         Holding holding = plan.store().holding();
-        List<Member> members = MemberView.unexpired(new MemberView(holding, holding.charter().made()).statuses());
+        List<Member> members =
+                MemberView.unexpired(new MemberView(holding, holding.charter().made()).statuses());
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("network", plan.store().genesis().content().name());
         values.put("operators", holding.operators().stream().map(Operator::name).toList());

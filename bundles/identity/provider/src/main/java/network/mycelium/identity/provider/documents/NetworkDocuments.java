@@ -1,7 +1,5 @@
 package network.mycelium.identity.provider.documents;
 
-import network.mycelium.identity.Member;
-import network.mycelium.identity.MemberStatus;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,6 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
@@ -137,7 +137,9 @@ public final class NetworkDocuments {
     /// The member that has or had this key.
     public synchronized Optional<Member> member(PeerId peer) {
         return shown.isWaiting()
-                ? certified().stream().filter(one -> one.keys().anyMatch(peer::equals)).findFirst()
+                ? certified().stream()
+                        .filter(one -> one.keys().anyMatch(peer::equals))
+                        .findFirst()
                 : view(view -> view.member(peer));
     }
 

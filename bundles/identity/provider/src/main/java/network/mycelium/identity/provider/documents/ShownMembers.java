@@ -7,7 +7,8 @@ import network.mycelium.identity.MemberStatus;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 
-/// The members that readers see. A charter arrives before its lists, and no certificate is in effect in between. Readers
+/// The members that readers see. A charter arrives before its lists, and no certificate is in effect in between.
+/// Readers
 /// then see the earlier members, because they would otherwise take them for removed and reschedule their work. Only
 /// the new charter grants full access. The caller holds the lock of the store.
 final class ShownMembers {

@@ -78,7 +78,9 @@ public final class MemberView {
     }
 
     private Optional<Member> former(PeerId peer) {
-        return unexpired(statuses()).stream().filter(m -> m.keys().anyMatch(peer::equals)).findFirst();
+        return unexpired(statuses()).stream()
+                .filter(m -> m.keys().anyMatch(peer::equals))
+                .findFirst();
     }
 
     private static Optional<Key> key(PeerId peer) {

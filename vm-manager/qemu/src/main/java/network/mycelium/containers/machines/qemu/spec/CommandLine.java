@@ -69,9 +69,8 @@ public final class CommandLine {
 
     private static void nbd(List<String> words, String node, Path socket) {
         words.add("-blockdev");
-        words.add(
-                "driver=nbd,node-name=" + node + ",discard=unmap,open-timeout=5,reconnect-delay=" + RECONNECT_SECONDS
-                        + ",server.type=unix,server.path=" + socket);
+        words.add("driver=nbd,node-name=" + node + ",discard=unmap,open-timeout=5,reconnect-delay=" + RECONNECT_SECONDS
+                + ",server.type=unix,server.path=" + socket);
     }
 
     private static void disk(List<String> words) {
