@@ -94,7 +94,7 @@ class ComposeIT {
         assertThat(network.container("deploy", "-f", file.toString(), "--dry-run")
                         .ok()
                         .out())
-                .contains("name: \"web-1\"", "nginx:latest@sha256:")
+                .contains("name: \"web-1\"", "nginx@sha256:")
                 .doesNotContain("first-value");
         assertThat(services("my-app")).isEmpty();
         assertThat(secrets("my-app")).isEmpty();
