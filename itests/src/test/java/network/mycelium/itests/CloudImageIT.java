@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.json.JSONObject;
@@ -92,6 +93,26 @@ class CloudImageIT {
     }
 
     @Test
+    void uefi_variables_are_stored_with_the_disk_and_restored_with_it() throws Exception {
+        String blank = Files.write(temp.resolve("blank.raw"), new byte[1 << 20]).toString();
+        network.deploy("blank", "--vm", blank, "--memory", "128", "--firmware", "uefi", "--no-boot-check");
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(network.container("logs", "blank").out()).contains("BdsDxe"));
+        node.send("vm", "snapshot", "blank", "one").ok();
+        node.send("vm", "restore", "blank", "one").ok();
+
+        try (Stream<Path> files = Files.walk(node.home.resolve("state/containers/machines"))) {
+            assertThat(files.filter(file -> file.endsWith("_uefi/written") && file.toString().contains("/blank-")))
+                    .as("the former disk, the snapshot and the current disk")
+                    .hasSize(3)
+                    .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                            .contains(String.join("\0", "BootOrder".split(""))));
+        }
+        network.undeploy("blank");
+    }
+
+    @Test
     void a_vm_keeps_its_data_disk_through_a_restore_a_stop_and_a_reboot() throws Exception {
         String file = script("guest") + "/disk.raw";
         network.deploy("small", "--vm", file, "--memory", "96", "--data-disk", "data:1G");
@@ -167,8 +188,8 @@ class CloudImageIT {
         node.send("vm", "snapshot", "debian", "booted").ok();
         node.send("vm", "restore", "debian", "booted").ok();
         await().atMost(SOON).untilAsserted(() -> {
-            long now = Instant.now().getEpochSecond();
-            assertThat(Long.parseLong(ssh(key, address, "date +%s").strip())).isGreaterThanOrEqualTo(now - 3);
+            long guest = Long.parseLong(ssh(key, address, "date +%s").strip());
+            assertThat(guest).isGreaterThanOrEqualTo(Instant.now().getEpochSecond() - 4);
         });
         network.undeploy("debian");
     }
