@@ -1,13 +1,12 @@
 package network.mycelium.containers.provider.admission;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import network.mycelium.containers.core.Dependency;
 import network.mycelium.containers.core.Deployment;
@@ -45,7 +44,7 @@ public final class ReplicaGuard implements StartGuard {
     private final JobStore jobs;
     private final Statements statements;
     private final ControlLoop loop = ControlLoop.every("replica-guard", PERIOD, this::review);
-    private final Map<RuntimeTask, Runnable> tasks = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<RuntimeTask, Runnable> tasks = new ConcurrentHashMap<>();
     /// By their names. Only the loop uses them.
     private final Map<String, Registration> markers = new HashMap<>();
 
@@ -142,10 +141,7 @@ public final class ReplicaGuard implements StartGuard {
     }
 
     private void review() {
-        Map<RuntimeTask, Runnable> running;
-        synchronized (tasks) {
-            running = new IdentityHashMap<>(tasks);
-        }
+        Map<RuntimeTask, Runnable> running = Map.copyOf(tasks);
         Map<String, Optional<QuotaLedger>> ledgers = new HashMap<>();
         running.forEach((task, restart) -> {
             Deployment deployment = task.deployment();
