@@ -27,9 +27,9 @@ class JobFailoverIT {
     Path temp;
 
     private void deploy(ContainerNetwork network, String name, String fields, String wait) throws IOException {
-        Path file = Files.writeString(temp.resolve(name + ".json"), """
-                {"name": "%s", "image": "redis", "placement": {"prefer": [{"members": "%s", "weight": 100}]}, %s}"""
-                .formatted(name, peer(network.nodes.getFirst()), fields));
+        Path file = Files.writeString(
+                temp.resolve(name + ".json"), """
+                {"name": "%s", "image": "redis", "placement": {"prefer": [{"members": "%s", "weight": 100}]}, %s}""".formatted(name, peer(network.nodes.getFirst()), fields));
         network.container("deploy", "--file", file.toString(), "--wait", wait).ok();
     }
 
@@ -50,16 +50,19 @@ class JobFailoverIT {
             network.awaitVoters(3);
             deploy(network, "minutely", "\"job\": {\"schedule\": \"* * * * *\"}, \"command\": [\"true\"]", "180");
             deploy(network, "stuck", """
-                    "job": {}, "command": ["sh", "-c", "echo begun; [ $MYCELIUM_NODE != %s ] || sleep 3600"]"""
-                    .formatted(peer(founder)), "0");
+                    "job": {}, "command": ["sh", "-c", "echo begun; [ $MYCELIUM_NODE != %s ] || sleep 3600"]""".formatted(peer(founder)), "0");
             await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(survivor.send("container", "job", "logs", "stuck").out()).contains("begun"));
+                    .untilAsserted(() -> assertThat(survivor.send("container", "job", "logs", "stuck")
+                                    .out())
+                            .contains("begun"));
             assertThat(statuses(survivor, "stuck")).containsExactly("running");
 
             network.cutPower(0);
             Instant cut = Instant.now();
             await().atMost(SOON.multipliedBy(2))
-                    .untilAsserted(() -> assertThat(survivor.send("container", "jobs", "stuck").out()).contains("succeeded"));
+                    .untilAsserted(() -> assertThat(
+                                    survivor.send("container", "jobs", "stuck").out())
+                            .contains("succeeded"));
             await().atMost(SOON.multipliedBy(2))
                     .untilAsserted(() -> assertThat(rows(survivor, "container", "jobs", "minutely"))
                             .anyMatch(run -> run.getString("status").equals("succeeded")

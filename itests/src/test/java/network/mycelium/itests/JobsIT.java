@@ -76,9 +76,11 @@ class JobsIT {
         assertThat(out("services", "--within", "shop")).contains("cache.shop").doesNotContain("app");
         assertThat(network.container("scale", "cache", "0", "--within", "shop").err())
                 .contains("outside of the permitted namespaces");
-        assertThat(network.container("deploy", "cache.shop", "--secret", "db", "--within", "shop").err())
+        assertThat(network.container("deploy", "cache.shop", "--secret", "db", "--within", "shop")
+                        .err())
                 .contains("only an operator can add db");
-        assertThat(network.container("deploy", "cache.shop", "--volume", "/srv:/srv").err())
+        assertThat(network.container("deploy", "cache.shop", "--volume", "/srv:/srv")
+                        .err())
                 .contains("a tenant cannot mount host paths");
         assertThat(network.container("deploy", "cache", "--depends-on", "app").err())
                 .contains("cycle: cache -> app -> cache");
@@ -91,7 +93,9 @@ class JobsIT {
     void a_job_runs_once_whatever_happens_to_its_node_and_its_dependents_wait() throws Exception {
         deploy("""
                 {"name": "after", "image": "redis", "dependsOn": {"parts": "completed", "unready": "started"}}""", "0").ok();
-        await().atMost(SOON).untilAsserted(() -> assertThat(out("services", "after")).contains("waits until", "it is not deployed"));
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(out("services", "after")).contains("waits until", "it is not deployed"));
         deploy("""
                 {"name": "unready", "image": "redis", "probes": {"readiness": {"command": ["false"]}}}""", "0").ok();
         deploy("""
@@ -102,8 +106,7 @@ class JobsIT {
         out("undeploy", "unready");
 
         assertThat(deploy("""
-                {"name": "slow", "image": "redis", "job": {"deadlineSeconds": 2}, "stopSeconds": 0}""", "120").err())
-                .contains("it exceeded its deadline of 2 s");
+                {"name": "slow", "image": "redis", "job": {"deadlineSeconds": 2}, "stopSeconds": 0}""", "120").err()).contains("it exceeded its deadline of 2 s");
         out("undeploy", "slow");
 
         deploy("""
@@ -111,16 +114,24 @@ class JobsIT {
         deploy("""
                 {"name": "long", "image": "redis", "job": {},
                  "command": ["sh", "-c", "echo begun; until [ -e /tmp/go ]; do sleep 0.1; done; echo ended"]}""", "0").ok();
-        await().atMost(SOON).untilAsserted(() -> assertThat(network.container("job", "logs", "long").out()).contains("begun"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(
+                                network.container("job", "logs", "long").out())
+                        .contains("begun"));
         founder().kill();
         network.bootAgain(0);
-        await().atMost(SOON).untilAsserted(() -> assertThat(network.container("logs", "long").out()).contains("begun"));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(network.container("logs", "long").out()).contains("begun"));
         // The container can end before `exec` does, so its exit code says nothing.
         network.container("exec", "long", "--", "touch", "/tmp/go");
-        await().atMost(SOON).untilAsserted(() -> assertThat(network.container("jobs", "long").out()).contains("succeeded"));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(network.container("jobs", "long").out()).contains("succeeded"));
         assertThat(out("job", "logs", "long").lines()).containsExactly("begun", "ended");
 
-        await().atMost(SOON.plusMinutes(1)).untilAsserted(() -> assertThat(runs("minutely")).contains("succeeded"));
+        await().atMost(SOON.plusMinutes(1))
+                .untilAsserted(() -> assertThat(runs("minutely")).contains("succeeded"));
         out("undeploy", "minutely");
         assertThat(runs("parts")).containsExactly("succeeded");
         assertThat(out("job", "logs", "parts").lines().filter(line -> line.startsWith("part")))
@@ -137,7 +148,8 @@ class JobsIT {
         deploy(job.formatted("first"), "120").ok();
         // The HTTP API puts the option of a token before the subcommand.
         assertThat(out("job", "--within", "lab", "run", "first.lab")).contains("Run 2 of first.lab has completed.");
-        assertThat(network.container("job", "--within", "shop", "logs", "first.lab").err())
+        assertThat(network.container("job", "--within", "shop", "logs", "first.lab")
+                        .err())
                 .contains("outside of the permitted namespaces");
         assertThat(deploy(job.formatted("second"), "0").err()).contains("the volume quota of the namespace lab");
         out("undeploy", "first.lab");
