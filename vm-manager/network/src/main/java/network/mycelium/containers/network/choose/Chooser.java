@@ -1,5 +1,6 @@
 package network.mycelium.containers.network.choose;
 
+import network.mycelium.containers.network.EndpointPolicy.Failover;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -176,10 +177,11 @@ public final class Chooser {
         standing.closed();
     }
 
-    /// Whether a connection to the replica may stay open: as far as this node knows, it exists and its node is alive.
-    public synchronized boolean isThere(Replica replica) {
+    /// Whether a connection to the replica may stay open: its node is alive, and it exists or may drain.
+    public synchronized boolean mayStayOpen(Replica replica) {
         return !lost.contains(replica.node())
-                && service.replicas().stream().anyMatch(other -> identity(other).equals(identity(replica)));
+                && (service.policy().failover() != Failover.IMMEDIATE
+                        || service.replicas().stream().anyMatch(other -> identity(other).equals(identity(replica))));
     }
 
     /// Whether it takes new connections.

@@ -1,5 +1,6 @@
 package network.mycelium.containers.network.endpoint;
 
+import java.util.Comparator;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -71,7 +72,8 @@ final class Inbound {
                 .filter(each -> each.name().equals(open.replica())
                         && each.node().equals(common.settings().node())
                         && each.container().isPresent())
-                .findFirst();
+                // During an update two containers have the name.
+                .max(Comparator.comparing(Replica::serving));
         if (port.isEmpty()
                 || !replica.map(one -> service.allows(source, one))
                         .orElseGet(() -> service.access().allows(source))) {

@@ -229,7 +229,7 @@ final class ServiceEndpoint {
         var link = new Link(replica, reset);
         links.add(link);
         try {
-            if (!chooser.isThere(replica)) {
+            if (!chooser.mayStayOpen(replica)) {
                 // It was lost while it took the connection, and nobody saw that one.
                 reset.run();
             }

@@ -1,0 +1,40 @@
+package network.mycelium.containers.network.endpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.mycelium.containers.network.EndpointPolicy;
+import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.ServiceView;
+import org.junit.jupiter.api.Test;
+
+/// The service changes between a replica's accepting a connection and the endpoint's carrying it.
+class ServiceEndpointTest {
+    private static final Replica OLD = Replica.elsewhere("web-1", "b", 1);
+
+    private final ServiceEndpoint endpoint =
+            new ServiceEndpoint(new Common(EndpointSettings.of("a"), null, null, null, null), service(OLD));
+
+    private static ServiceView service(Replica replica) {
+        return Lab.service(Lab.address("127.96.0.5"), 80, 80, EndpointPolicy.DEFAULT, replica);
+    }
+
+    private List<String> carry() {
+        List<String> events = new ArrayList<>();
+        endpoint.carry(OLD, () -> events.add("reset"), () -> events.add("copy"));
+        return events;
+    }
+
+    @Test
+    void a_connection_to_a_replaced_replica_may_finish() {
+        endpoint.update(service(Replica.elsewhere("web-1", "b", 2)));
+        assertThat(carry()).containsExactly("copy");
+    }
+
+    @Test
+    void a_connection_to_a_lost_node_is_reset() {
+        endpoint.lost("b");
+        assertThat(carry()).startsWith("reset");
+    }
+}
