@@ -4,7 +4,6 @@ import static network.mycelium.testkit.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -14,7 +13,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.GZIPOutputStream;
 import network.mycelium.testkit.LiveFiles;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
@@ -101,26 +99,11 @@ class ContainerRefusalsIT {
         return layout.of(layout.image(ARCHITECTURE, layer, content));
     }
 
-    private static byte[] bomb() throws IOException {
-        var packed = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(packed)) {
-            out.write(
-                    new TarMaker()
-                            .entry(
-                                    '0',
-                                    "zeros",
-                                    "",
-                                    new byte[0],
-                                    0644,
-                                    header -> TarMaker.put(header, 124, "%011o".formatted(80 * MIB)))
-                            .bytes(),
-                    0,
-                    512);
-            for (int i = 0; i < 80; i++) {
-                out.write(new byte[MIB]);
-            }
-        }
-        return packed.toByteArray();
+    /// Its header announces 40 GiB.
+    private static byte[] bomb() {
+        return new TarMaker()
+                .entry('0', "zeros", "", new byte[0], 0644, header -> TarMaker.put(header, 124, "500000000000"))
+                .bytes();
     }
 
     @Test
@@ -132,18 +115,16 @@ class ContainerRefusalsIT {
                 new TarMaker().symlink("up", "../../..").file("up/passwd", "x").bytes(),
                 "which is not one of its files",
                 new TarMaker().link("shadow", "/etc/shadow").bytes(),
-                "Devices are given to containers",
-                new TarMaker().device("disk").bytes(),
                 "which is not a file.",
                 new TarMaker().file("a/.wh...", "").bytes(),
-                "exceeds the limit for its compressed size",
+                "unpacks to more than 32768 MiB",
                 bomb(),
                 "says that its layer unpacks to",
                 new TarMaker().file("a", "x").bytes());
         List<String> files = imageFiles();
         for (Map.Entry<String, byte[]> each : layers.entrySet()) {
             byte[] layer = each.getValue();
-            boolean lies = each.getKey().contains("unpacks to");
+            boolean lies = each.getKey().contains("says that");
             Path layout =
                     layout("layer" + each.getKey().hashCode(), layer, LayoutMaker.digest(lies ? new byte[1] : layer));
             network.container("import", layout.toString(), "hostile").ok();
@@ -180,7 +161,7 @@ class ContainerRefusalsIT {
     void a_deployment_of_a_hostile_image_says_why_it_does_not_run() throws Exception {
         List<String> traces = network.host(0).traces();
         List<String> files = imageFiles();
-        byte[] layer = new TarMaker().device("disk").bytes();
+        byte[] layer = new TarMaker().file("../disk", "x").bytes();
         network.container(
                         "import",
                         layout("deployed", layer, LayoutMaker.digest(layer)).toString(),
@@ -190,10 +171,10 @@ class ContainerRefusalsIT {
         await().atMost(SOON)
                 .untilAsserted(() -> assertTold(
                         network.container("deploy", "hostile", "--image", "hostile", "--wait", "20"),
-                        "founder: The layer has the device \"disk\""));
+                        "founder: The layer has the name \"../disk\""));
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(node.send("node", "health").err())
-                        .contains("hostile is not ready on this node: The layer has the device"));
+                        .contains("hostile is not ready on this node: The layer has the name"));
         network.undeploy("hostile");
         network.container("forget", "hostile").ok();
         await().atMost(SOON)
