@@ -103,7 +103,8 @@ class CloudImageIT {
         node.send("vm", "restore", "blank", "one").ok();
 
         try (Stream<Path> files = Files.walk(node.home.resolve("state/containers/machines"))) {
-            assertThat(files.filter(file -> file.endsWith("_uefi/written") && file.toString().contains("/blank-")))
+            assertThat(files.filter(file ->
+                            file.endsWith("_uefi/written") && file.toString().contains("/blank-")))
                     .as("the former disk, the snapshot and the current disk")
                     .hasSize(3)
                     .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))

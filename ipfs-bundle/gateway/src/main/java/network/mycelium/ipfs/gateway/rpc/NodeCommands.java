@@ -115,7 +115,8 @@ record NodeCommands(RpcNode node) {
 
     private String latency(PeerId peer) {
         try {
-            return node.host().ping(peer, PING_TIMEOUT).toNanos() / 1_000 / 1e3 + "ms";
+            long micros = node.host().ping(peer, PING_TIMEOUT).toNanos() / 1_000;
+            return micros / 1e3 + "ms";
         } catch (IOException e) {
             return "n/a";
         }

@@ -28,7 +28,7 @@ public final class IpnsRecord implements Comparable<IpnsRecord> {
     private static final String LIFETIME = "_Lifetime";
 
     /// The lifetime of a record without that field, as in Kubo.
-    private static final Duration KUBO_LIFETIME = Duration.ofHours(48);
+    private static final Duration KUBO_LIFETIME = Duration.ofDays(2);
 
     private static final int VALUE = 1;
     private static final int SIGNATURE_V1 = 2;

@@ -39,7 +39,7 @@ class IpnsRecordTest {
                 """);
         IpnsName name = IpnsName.parse("k51qzi5uqu5dgrdn0zcozicwz69bhilaqt88y4s9ytqjt2m83ftn6e8pywwkq1");
         assertThat(IpnsRecord.parse(bytes).verify(name).terms())
-                .isEqualTo(new Terms("/ipfs/bafkqaaa", 5, Duration.ofHours(48), Duration.ofMinutes(5), true));
+                .isEqualTo(new Terms("/ipfs/bafkqaaa", 5, Duration.ofDays(2), Duration.ofMinutes(5), true));
     }
 
     @Test

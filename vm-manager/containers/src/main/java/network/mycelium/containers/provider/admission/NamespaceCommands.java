@@ -64,7 +64,7 @@ public final class NamespaceCommands implements CommandGroup {
                                 .example("--within shop")
                                 .runs(a -> list(NamespaceScope.of(a))),
                         Command.named("namespace", "Manage tenants: namespaces with quotas and isolation")
-                                .subcommand(Command.named("set", "Make a namespace a tenant, or change its quota")
+                                .subcommand(Command.named("set", "Create a tenant, or change its quota")
                                         .details("Options that you omit keep their values. A new tenant has no limits.")
                                         .argument("NAMESPACE", "The namespace")
                                         .option(

@@ -126,18 +126,18 @@ public final class MachineCommands implements CommandGroup {
 
     private List<Command> powerCommands() {
         return List.of(
-                onVm("stop", "Shut down a VM", "VMs")
+                onVm("stop", "Stop a VM", "VMs")
                         .details("The VM keeps its disks and address. It is killed after `stopSeconds`, 10 by default.")
                         .example("db")
                         .runs(a -> {
                             power.stop(a.text(VM));
                             return "%s is stopped.".formatted(a.text(VM));
                         }),
-                onVm("start", "Boot a stopped VM", "VMs").example("db").runs((a, out) -> {
+                onVm("start", "Start a stopped VM", "VMs").example("db").runs((a, out) -> {
                     power.start(a.text(VM));
                     return restarted(a, "from its disk", out);
                 }),
-                onVm("reboot", "Shut down a VM and boot it again", "VMs")
+                onVm("reboot", "Restart a VM", "VMs")
                         .alias("restart")
                         .example("db")
                         .runs((a, out) -> {

@@ -195,7 +195,7 @@ final class JobWorker {
     /// @return the time until the next step
     private Duration apply(Wanted now, JobRecord before, JobRecord next, Map<Long, Outcome> local) throws IOException {
         List<Attempt> running = next.active().map(JobRun::running).orElse(List.of());
-        for (AttemptTask task : tasks.values()) {
+        for (AttemptTask task : List.copyOf(tasks.values())) {
             if (running.stream().noneMatch(attempt -> attempt.id() == task.id())) {
                 if (!task.isReleased()) {
                     learn(local.get(task.id()));

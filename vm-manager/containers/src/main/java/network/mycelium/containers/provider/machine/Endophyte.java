@@ -58,8 +58,6 @@ public final class Endophyte implements Replication.Owner {
     private Copy copy;
     private MachineSpec spec;
     private boolean prepared;
-    /// Why this node refused to be the standby. It is reported, so that the director chooses another node.
-    private String incompatibility = "";
     private final StartGate gate;
 
     /// @param name of the machine

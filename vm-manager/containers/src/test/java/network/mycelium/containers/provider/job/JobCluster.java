@@ -35,7 +35,7 @@ final class JobCluster {
     private long seconds;
     private JobRecord value = JobRecord.EMPTY;
 
-    private record Program(long endsAt, int code) {}
+    record Program(long endsAt, int code) {}
 
     final class Node {
         final String name = "node" + nodes.size();

@@ -1,6 +1,5 @@
 package network.mycelium.containers.network.choose;
 
-import network.mycelium.containers.network.EndpointPolicy.Failover;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.containers.network.EndpointPolicy.Balance;
+import network.mycelium.containers.network.EndpointPolicy.Failover;
 import network.mycelium.containers.network.EndpointPolicy.Selection;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
@@ -181,7 +181,8 @@ public final class Chooser {
     public synchronized boolean mayStayOpen(Replica replica) {
         return !lost.contains(replica.node())
                 && (service.policy().failover() != Failover.IMMEDIATE
-                        || service.replicas().stream().anyMatch(other -> identity(other).equals(identity(replica))));
+                        || service.replicas().stream()
+                                .anyMatch(other -> identity(other).equals(identity(replica))));
     }
 
     /// Whether it takes new connections.

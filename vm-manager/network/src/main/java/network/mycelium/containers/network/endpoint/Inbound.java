@@ -1,10 +1,10 @@
 package network.mycelium.containers.network.endpoint;
 
-import java.util.Comparator;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.network.Access;
