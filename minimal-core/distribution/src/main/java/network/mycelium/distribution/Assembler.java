@@ -50,8 +50,10 @@ public final class Assembler {
             bundles = jars.sorted().toList();
         }
         for (Path bundle : bundles) {
-            // Not http: monitoring must also start on a full disk, where nothing can be extracted.
-            if (bundle.getFileName().toString().matches("(repository\\.maven|shell\\.ssh)-[0-9].*")) {
+            // Not containers: it must adopt its workloads also on a full disk, where nothing can be extracted.
+            if (bundle.getFileName()
+                    .toString()
+                    .matches("(repository\\.maven|shell\\.ssh|libp2p\\.mdns|http|ipfs)-[0-9].*")) {
                 LibraryPacker.pack(bundle);
             }
         }

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Objects;
+import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.zip.CRC32;
@@ -15,6 +17,7 @@ import java.util.zip.ZipOutputStream;
 /// Moves the library classes of a bundle into one embedded jar. They are then compressed together, which saves a third
 /// of their size. The framework extracts that jar when it loads the bundle. The same input gives the same bytes.
 final class LibraryPacker {
+    private static final String CLASS_PATH = "Bundle-ClassPath";
     private static final String LIBRARIES = "libraries.jar";
     private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
@@ -28,7 +31,9 @@ final class LibraryPacker {
                 return;
             }
             var manifest = new Manifest(jar.getManifest());
-            manifest.getMainAttributes().putValue("Bundle-ClassPath", ".," + LIBRARIES);
+            Attributes headers = manifest.getMainAttributes();
+            headers.putValue(
+                    CLASS_PATH, Objects.requireNonNullElse(headers.getValue(CLASS_PATH), ".") + "," + LIBRARIES);
             out.putNextEntry(entry(JarFile.MANIFEST_NAME));
             manifest.write(out);
             List<? extends ZipEntry> entries = jar.stream()
