@@ -46,10 +46,6 @@ record Dhcp(Lease lease) {
         if (type == null || type.remaining() != 1 || number(options, SERVER_ID, router()) != router()) {
             return Optional.empty();
         }
-        if (options.containsKey(ARCHITECTURE)) {
-            // Firmware that tries a network boot. With an address it would be taken for a booted guest.
-            return Optional.empty();
-        }
         int own = Packet.number(lease.address());
         int using = message.getInt(at + 12);
         return switch (type.get(0)) {
@@ -61,6 +57,12 @@ record Dhcp(Lease lease) {
             case INFORM -> Optional.of(reply(message, ACKNOWLEDGE, 0));
             default -> Optional.empty();
         };
+    }
+
+    /// Whether a valid message is from firmware that tries a network boot.
+    static boolean isFromFirmware(ByteBuffer message) {
+        return options(message.slice(message.position() + OPTIONS, message.remaining() - OPTIONS))
+                .containsKey(ARCHITECTURE);
     }
 
     private int router() {

@@ -9,6 +9,7 @@ final class GuestPresence {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private boolean hasResponded;
+    private boolean isFirmware;
     private boolean isAwaited;
     private long awaitedSince;
 
@@ -18,9 +19,15 @@ final class GuestPresence {
         isAwaited = false;
     }
 
+    /// A DHCP client was served. Firmware that found no system on the disk asks for an address too.
+    synchronized void leased(boolean byFirmware) {
+        isFirmware = byFirmware;
+    }
+
     /// Another QEMU is connected, or none is.
     synchronized void reset() {
         hasResponded = false;
+        isFirmware = false;
     }
 
     /// Records that a probe is sent.
@@ -31,6 +38,6 @@ final class GuestPresence {
             isAwaited = true;
             awaitedSince = nanos;
         }
-        return hasResponded && nanos - awaitedSince < TIMEOUT.toNanos();
+        return hasResponded && !isFirmware && nanos - awaitedSince < TIMEOUT.toNanos();
     }
 }

@@ -120,6 +120,7 @@ final class Segment {
         if (answer.isEmpty()) {
             return false;
         }
+        presence.leased(Dhcp.isFromFirmware(datagram.position(UDP_HEADER)));
         // A machine that has no address yet hears what is for all.
         int using = answer.get().getInt(12);
         int length = UDP_HEADER + answer.get().remaining();

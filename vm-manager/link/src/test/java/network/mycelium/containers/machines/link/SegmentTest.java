@@ -74,13 +74,22 @@ class SegmentTest {
     }
 
     @Test
-    void firmware_that_tries_a_network_boot_gets_no_address() {
-        String discover = "01010600" + "00".repeat(232) + "63825363" + "350101";
-        var dhcp = new Dhcp(LEASE);
-        assertThat(dhcp.answer(ByteBuffer.wrap(HexFormat.of().parseHex(discover))))
-                .isPresent();
-        assertThat(dhcp.answer(ByteBuffer.wrap(HexFormat.of().parseHex(discover + "5d020007"))))
-                .isEmpty();
+    void firmware_that_tries_a_network_boot_is_no_booted_guest() {
+        discover("5d020007");
+        segment.presence().responded();
+        assertThat(segment.presence().probed(0)).isFalse();
+
+        discover("");
+        assertThat(segment.presence().probed(0)).isTrue();
+    }
+
+    private void discover(String options) {
+        byte[] message = HexFormat.of().parseHex("01010600" + "00".repeat(232) + "63825363350101" + options);
+        ByteBuffer packet = ByteBuffer.allocate(28 + message.length)
+                .putShort(22, Dhcp.SERVER)
+                .put(28, message);
+        assertThat(take(ALL + CARD + "0800" + hex(Packet.address(packet, Packet.UDP, 0, -1))))
+                .isTrue();
     }
 
     @Test
