@@ -55,6 +55,7 @@ public final class HostPaths {
         throw new IOException(
                 reading
                         ? "config/container-paths permits only reading %s: mount it read-only".formatted(source)
-                        : "config/container-paths of this node does not permit %s".formatted(source));
+                        : "config/container-paths of this node does not permit %s: add it there as a line"
+                                .formatted(source));
     }
 }

@@ -118,7 +118,7 @@ public final class NetworkCheck implements HealthCheck {
                 .filter(component -> UNDONE.contains(component.state()) || isFailedInstance(component))
                 .forEach(c -> problems.add(new Problem(
                         "%s is directed to run here and is %s: %s".formatted(c.component(), c.state(), c.problem()),
-                        "fix the cause, or direct another version; `network plan` and `component why "
+                        "fix the cause, or direct another version; `network status` and `component why "
                                 + c.component().split("/", 2)[0] + "` show details")));
         node.untaken()
                 .forEach((role, why) -> problems.add(new Problem(

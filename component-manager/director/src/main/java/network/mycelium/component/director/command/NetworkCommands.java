@@ -289,7 +289,7 @@ public final class NetworkCommands implements CommandGroup {
                 .change(
                         component,
                         now -> change.apply(now.orElseThrow(() -> new IllegalArgumentException(
-                                "There is no directive for %s; `network directives` lists them."
+                                "There is no directive for %s; `network directives` lists them. That of a deployment is containers/NAME."
                                         .formatted(component)))),
                         true));
     }

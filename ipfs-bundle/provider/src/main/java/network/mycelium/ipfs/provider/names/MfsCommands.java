@@ -101,7 +101,7 @@ public final class MfsCommands implements CommandGroup {
                 changing("write", "Write standard input into a file")
                         .argument("PATH", MFS_PATH, "The file")
                         .option("--create", "Create the file if it is missing")
-                        .option("--parents", PARENTS)
+                        .option("--parents|-p", PARENTS)
                         .option("--truncate", "Remove the old content first")
                         .option("--offset N", BYTES.orElse(0), "Where to write the first byte")
                         .option("--count N", BYTES, "The most bytes")
@@ -124,13 +124,13 @@ public final class MfsCommands implements CommandGroup {
         return List.of(
                 changing("mkdir", "Create a directory")
                         .argument("PATH", MFS_PATH, "The directory")
-                        .option("--parents", PARENTS)
+                        .option("--parents|-p", PARENTS)
                         .example("/site/images --parents")
                         .runs(a -> change(a, edit -> edit.mkdir(path(a), a.has("--parents"), 1))),
                 changing("cp", "Copy an entry, or content of the network, without copying its blocks")
                         .argument("SOURCE", "A path in the file system, /ipfs/CID or /ipns/NAME")
                         .argument("PATH", MFS_PATH, "The new entry, or a directory with a final slash")
-                        .option("--parents", PARENTS)
+                        .option("--parents|-p", PARENTS)
                         .option("--force", "Replace an existing file")
                         .example("/site /backup")
                         .runs(this::copy),
@@ -141,7 +141,7 @@ public final class MfsCommands implements CommandGroup {
                         .runs(a -> change(a, edit -> edit.move(a.get("SOURCE", MfsPath.class), path(a)))),
                 changing("rm", "Remove an entry on all nodes")
                         .argument("PATH", MFS_PATH, "The entry")
-                        .option("--recursive", "Remove a directory with all its entries")
+                        .option("--recursive|-r", "Remove a directory with all its entries")
                         .option("--yes", Confirmation.YES_HELP)
                         .example("/draft --recursive")
                         .runs(this::remove));

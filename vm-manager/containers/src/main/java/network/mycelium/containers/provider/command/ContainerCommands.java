@@ -114,7 +114,7 @@ public final class ContainerCommands implements CommandGroup {
                                 .argument(REPLICA, REPLICA_HELP)
                                 .option("--follow|-f", "Keep printing new lines, also of replicas that start later")
                                 .option(
-                                        "--tail LINES",
+                                        "--tail|-n LINES",
                                         integer(-1).or("all"),
                                         "Number of last lines. Default: all, or 10 with --follow")
                                 .option(

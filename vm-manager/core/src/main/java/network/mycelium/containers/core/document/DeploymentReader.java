@@ -62,7 +62,8 @@ final class DeploymentReader {
         Driver driver = DriverReader.read(fields);
         String image = fields.text("image", "", IMAGE, "an image reference, such as nginx:1.27");
         if (image.isEmpty()) {
-            throw fields.fault("image", "a deployment needs an image, such as nginx:1.27");
+            throw fields.fault(
+                    "image", "a deployment needs an image, such as nginx:1.27; `deploy -f FILE` reads a file");
         }
         List<Port> ports = PortReader.all(fields);
         Fields security = fields.object("security");

@@ -170,14 +170,15 @@ public final class BackupCommands implements CommandGroup {
         data.put("made", manifest.made().toString());
         data.put("locked", isLocked);
         return new Shown(
-                "%s has %d files of this node, in %d bytes. The node's key is in it%s"
+                "%s has %d files of this node, in %d bytes. The node's key is in it%s\n%s"
                         .formatted(
                                 file,
                                 manifest.files().size(),
                                 Files.size(file),
                                 isLocked
                                         ? ", locked by the passphrase: keep that elsewhere."
-                                        : ": anyone who has this file can act as this node."),
+                                        : ": anyone who has this file can act as this node.",
+                                "It has no volumes, VM disks or IPFS content: use `volume export` and `vm export`."),
                 data);
     }
 }

@@ -125,7 +125,7 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values) {
         }
         if (directory.isPresent()) {
             draft.findings.warn(
-                    mount, "its %d files are mounted one by one, beside those of the image".formatted(all.size()));
+                    mount, "the files of this directory are copied; they do not hide the image's other files there");
         }
         for (Path file : all) {
             String path = directory.isEmpty() ? target : target + "/" + source.relativize(file);
