@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +181,15 @@ class CloudImageIT {
                 .pollInterval(Duration.ofSeconds(5))
                 .untilAsserted(() ->
                         assertThat(network.container("logs", "debian").out()).contains("debian login:"));
+        // The login prompt does not wait for sshd.
+        await().atMost(BOOT)
+                .pollInterval(Duration.ofSeconds(5))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> network.host(0).call(() -> {
+                    try (var socket = new Socket(address, 22)) {
+                        return socket.getInputStream().read() == 'S';
+                    }
+                }));
 
         assertThat(ssh(key, address, "hostname; [ -d /sys/firmware/efi ] && echo uefi || echo bios"))
                 .containsSubsequence("debian", firmware);
