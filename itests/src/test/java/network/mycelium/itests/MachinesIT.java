@@ -102,7 +102,7 @@ class MachinesIT {
     }
 
     private static List<ProcessHandle> qemus() {
-        return new Qemus(begun, "counter", "kept", "moving").running();
+        return new Qemus(begun, "counter", "kept", "moving", "fenced").running();
     }
 
     @Test
@@ -154,6 +154,31 @@ class MachinesIT {
                                     .run("ip", "route", "show", "table", "local", "type", "unreachable"),
                             String::isBlank);
         }
+    }
+
+    @Test
+    void a_machine_starts_again_after_its_fencing_lease_expired() throws Exception {
+        network.awaitVoters(3);
+        InetSocketAddress counter = network.deploy("fenced", "--vm", "guest", "--memory", "96");
+        int holder = holder("fenced");
+        NodeProcess own = network.nodes.get(holder);
+        List<NodeProcess> others =
+                network.nodes.stream().filter(node -> node != own).toList();
+        try {
+            for (NodeProcess other : others) {
+                other.freeze();
+            }
+            await().atMost(SOON).until(() -> qemus().isEmpty());
+        } finally {
+            for (NodeProcess other : others) {
+                other.resume();
+            }
+        }
+        await().atMost(SOON.multipliedBy(2))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> count(holder, counter, 1).size() == 1);
+        network.container("undeploy", "fenced").ok();
+        await().atMost(SOON).until(() -> qemus().isEmpty());
     }
 
     @Test

@@ -286,6 +286,9 @@ public final class Endophyte implements Replication.Owner {
         }
         flushCopy();
         Machine runs = machine;
+        if (runs != null && !isEnding() && right.blocksRestart(runs.container())) {
+            end("its fencing lease expired");
+        }
         if (runs == null || runs.container().state() != Container.State.RUNNING) {
             return;
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingException;
+import network.mycelium.containers.runtime.Container;
 
 /// The right of this node to run one machine that has a copy elsewhere: the fence of its deployment, or that of its
 /// copies (docs/adr/0036). Thread-safe; what takes a fence may take seconds.
@@ -151,6 +152,11 @@ final class VmFence {
         Duration own = mine == null ? Duration.ZERO : mine.left();
         Duration other = fencing.held(ofCopies).map(Fence::left).orElse(Duration.ZERO);
         return own.compareTo(other) > 0 ? own : other;
+    }
+
+    /// Whether the runtime waits in vain to restart a VM. Only a new start acquires the lease again.
+    boolean blocksRestart(Container vm) {
+        return vm.state() == Container.State.WAITING && left().isZero();
     }
 
     /// Greater than that of all who ran it before.
