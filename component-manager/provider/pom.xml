@@ -8,6 +8,10 @@
   <artifactId>component</artifactId>
   <name>Mycelium :: component manager :: provider</name>
   <description>Plans, loads, supervises and unloads components.</description>
+  <properties>
+    <!-- The export is as in the jvm.options of a node. -->
+    <argLine>-Djava.io.tmpdir=${tests.tmp} ${tests.jvm} --add-exports=java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+  </properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>

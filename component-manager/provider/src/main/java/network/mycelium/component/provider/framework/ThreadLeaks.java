@@ -1,6 +1,5 @@
 package network.mycelium.component.provider.framework;
 
-import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -80,7 +80,7 @@ public final class ThreadLeaks {
             Thread thread = entry.getKey();
             boolean isLeft = belongs(thread.getContextClassLoader())
                     || belongs(thread.getClass().getClassLoader())
-                    || onStack(entry.getValue());
+                    || privateClass(entry.getValue()).isPresent();
             if (isLeft && thread != Thread.currentThread()) {
                 found.add(thread.getName());
             }
@@ -90,23 +90,27 @@ public final class ThreadLeaks {
     }
 
     private List<String> virtual() {
+        List<String> found = new ArrayList<>();
         try {
-            return packages.isEmpty() ? List.of() : VirtualThreads.running(this::isPrivate);
-        } catch (IOException e) {
+            for (Thread thread : packages.isEmpty() ? List.<Thread>of() : VirtualThreads.all()) {
+                privateClass(thread.getStackTrace())
+                        .map(name -> thread.getName().isEmpty() ? "one of " + name : thread.getName())
+                        .ifPresent(found::add);
+            }
+        } catch (ReflectiveOperationException e) {
             LOG.log(Level.WARNING, "leaked virtual threads cannot be detected: {0}", e.toString());
-            return List.of();
         }
+        return found;
     }
 
     private boolean belongs(ClassLoader loader) {
         return loader instanceof BundleReference reference && bundles.contains(reference.getBundle());
     }
 
-    private boolean onStack(StackTraceElement[] stack) {
-        return Arrays.stream(stack).map(StackTraceElement::getClassName).anyMatch(this::isPrivate);
-    }
-
-    private boolean isPrivate(String className) {
-        return packages.contains(packageOf(className));
+    private Optional<String> privateClass(StackTraceElement[] stack) {
+        return Arrays.stream(stack)
+                .map(StackTraceElement::getClassName)
+                .filter(name -> packages.contains(packageOf(name)))
+                .findFirst();
     }
 }

@@ -1,55 +1,33 @@
 package network.mycelium.component.provider.framework;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The virtual threads of this process, which only a dump into a file shows.
+/// Lists the virtual threads of this process from the JDK's thread containers, whose package `jvm.options` exports.
+///
+/// The only public way, `HotSpotDiagnosticMXBean.dumpThreads`, crashes JDK 25 if a thread ends during the dump.
 final class VirtualThreads {
-    /// Such as `#23 "name" virtual WAITING 2026-12-23T23:08:15Z`.
-    private static final Pattern HEAD = Pattern.compile("#\\d+ \"(.*)\" (virtual )?.*");
-    /// Such as `    at java.base/java.lang.VirtualThread.run(VirtualThread.java:460)`.
-    private static final Pattern FRAME = Pattern.compile("\\s+at (?:[^(]*/)?([^(/]+)\\.[^.(]+\\(.*");
-
     private VirtualThreads() {}
 
-    /// Names of those that have such a class on their stacks; of one without a name, that class.
-    static List<String> running(Predicate<String> className) throws IOException {
-        Path folder = Files.createTempDirectory("threads");
-        Path dump = folder.resolve("dump");
-        try {
-            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .dumpThreads(dump.toString(), ThreadDumpFormat.TEXT_PLAIN);
-            return find(Files.readAllLines(dump), className);
-        } finally {
-            Files.deleteIfExists(dump);
-            Files.delete(folder);
+    /// @throws ReflectiveOperationException if the JVM does not export `jdk.internal.vm`
+    static List<Thread> all() throws ReflectiveOperationException {
+        Class<?> container = internal("ThreadContainer");
+        List<Object> containers = new ArrayList<>();
+        containers.add(internal("ThreadContainers").getMethod("root").invoke(null));
+        List<Thread> threads = new ArrayList<>();
+        while (!containers.isEmpty()) {
+            Object next = containers.removeLast();
+            ((Stream<?>) container.getMethod("children").invoke(next)).forEach(containers::add);
+            ((Stream<?>) container.getMethod("threads").invoke(next))
+                    .map(Thread.class::cast)
+                    .filter(Thread::isVirtual)
+                    .forEach(threads::add);
         }
+        return threads;
     }
 
-    private static List<String> find(List<String> dump, Predicate<String> className) {
-        List<String> found = new ArrayList<>();
-        String name = "";
-        boolean isWanted = false;
-        for (String line : dump) {
-            Matcher head = HEAD.matcher(line);
-            Matcher frame = FRAME.matcher(line);
-            if (head.matches()) {
-                name = head.group(1);
-                isWanted = head.group(2) != null;
-            } else if (isWanted && frame.matches() && className.test(frame.group(1))) {
-                found.add(name.isEmpty() ? "one of " + frame.group(1) : name);
-                isWanted = false;
-            }
-        }
-        return found;
+    private static Class<?> internal(String name) throws ClassNotFoundException {
+        return Class.forName("jdk.internal.vm." + name, true, null);
     }
 }
