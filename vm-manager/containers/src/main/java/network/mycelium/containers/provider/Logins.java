@@ -54,7 +54,11 @@ public final class Logins {
         try {
             String[] parts = new String(sealed.read(SealedStatements.SECRET, PREFIX + host), StandardCharsets.UTF_8)
                     .split(" ", 2);
-            return parts.length == 2 ? Optional.of(new Login(parts[0], parts[1])) : Optional.empty();
+            if (parts.length == 2) {
+                return Optional.of(new Login(parts[0], parts[1]));
+            }
+            LOG.log(Level.WARNING, "The network''s credentials for {0} are invalid; run `container login` again", host);
+            return Optional.empty();
         } catch (IdentityException e) {
             LOG.log(Level.WARNING, "Contacting {0} without the network''s credentials: {1}", host, e.getMessage());
             return Optional.empty();

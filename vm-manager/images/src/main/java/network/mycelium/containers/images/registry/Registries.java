@@ -92,12 +92,7 @@ public final class Registries implements Origin {
 
     /// Asks the mirrors, then the registry itself.
     private Web.Answer get(Reference reference, String path, Map<String, String> headers) throws IOException {
-        List<Reference> mirrored;
-        try {
-            mirrored = settings.routes().get().mirrored(reference);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        List<Reference> mirrored = settings.currentRoutes().mirrored(reference);
         var failures = new StringBuilder();
         for (Reference mirror : mirrored) {
             try {

@@ -1,5 +1,6 @@
 package network.mycelium.containers.images.registry;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -15,19 +16,19 @@ import network.mycelium.containers.images.model.Reference;
 
 /// The mirrors, proxy and certificate authorities by which a node reaches registries. Immutable.
 ///
-/// @param httpsProxy for requests over TLS
+/// @param httpsProxy for requests over TLS; empty for none, and checked only when a request needs it
 /// @param httpProxy for the others
 /// @param direct hosts, domains and IPv4 ranges that are reached without the proxy, as in `NO_PROXY`
 /// @param authorities PEM files and directories of them that are trusted besides Java's own; they need not exist
 public record RegistryRoutes(
         List<Mirror> mirrors,
-        Optional<URI> httpsProxy,
-        Optional<URI> httpProxy,
+        String httpsProxy,
+        String httpProxy,
         List<String> direct,
         List<Path> authorities) {
     /// No mirror, no proxy, and Java's own authorities.
     public static final RegistryRoutes DIRECT =
-            new RegistryRoutes(List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+            new RegistryRoutes(List.of(), "", "", List.of(), List.of());
 
     /// Where Debian, Red Hat, SUSE and Alpine store the authorities that the host trusts.
     private static final List<String> SYSTEM_BUNDLES = List.of(
@@ -77,7 +78,7 @@ public record RegistryRoutes(
     /// A node's settings, completed by the variables that Docker and curl read.
     ///
     /// @param proxy empty for that of the environment
-    /// @throws IllegalArgumentException if a mirror or a proxy is invalid
+    /// @throws IllegalArgumentException if a mirror is invalid
     public static RegistryRoutes of(
             List<String> mirrors, String proxy, List<String> authorities, Map<String, String> environment) {
         List<String> trusted = new ArrayList<>(authorities);
@@ -89,8 +90,8 @@ public record RegistryRoutes(
                         .filter(text -> !text.isBlank())
                         .map(Mirror::parse)
                         .toList(),
-                proxy(proxy.isBlank() ? variable(environment, "HTTPS_PROXY") : proxy.strip()),
-                proxy(proxy.isBlank() ? variable(environment, "HTTP_PROXY") : proxy.strip()),
+                proxy.isBlank() ? variable(environment, "HTTPS_PROXY") : proxy.strip(),
+                proxy.isBlank() ? variable(environment, "HTTP_PROXY") : proxy.strip(),
                 Stream.of(variable(environment, "NO_PROXY")
                                 .toLowerCase(Locale.ROOT)
                                 .split("[,\\s]+"))
@@ -104,7 +105,7 @@ public record RegistryRoutes(
         return (value.isBlank() ? environment.getOrDefault(name.toLowerCase(Locale.ROOT), "") : value).strip();
     }
 
-    private static Optional<URI> proxy(String text) {
+    private static Optional<URI> proxy(String text) throws IOException {
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -116,9 +117,9 @@ public record RegistryRoutes(
             if ("http".equalsIgnoreCase(proxy.getScheme()) && proxy.getHost() != null) {
                 return Optional.of(proxy);
             }
-            throw new IllegalArgumentException(problem);
+            throw new IOException(problem);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(problem + " " + e.getReason() + ".");
+            throw new IOException(problem + " " + e.getReason() + ".");
         }
     }
 
@@ -131,12 +132,14 @@ public record RegistryRoutes(
     }
 
     /// Empty if the address is reached directly.
-    Optional<URI> proxyFor(URI to) {
+    ///
+    /// @throws IOException if the address needs a proxy, and that is invalid
+    Optional<URI> proxyFor(URI to) throws IOException {
         String authority = to.getRawAuthority().toLowerCase(Locale.ROOT);
         if (RegistrySettings.isLoopback(authority) || direct.stream().anyMatch(entry -> covers(entry, authority))) {
             return Optional.empty();
         }
-        return "https".equals(to.getScheme()) ? httpsProxy : httpProxy;
+        return proxy("https".equals(to.getScheme()) ? httpsProxy : httpProxy);
     }
 
     private static boolean covers(String entry, String authority) {

@@ -1,5 +1,6 @@
 package network.mycelium.containers.images.registry;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,15 @@ public record RegistrySettings(
                 patience,
                 RegistrySettings::isLoopback,
                 () -> RegistryRoutes.DIRECT);
+    }
+
+    /// @throws IOException if a setting is invalid
+    RegistryRoutes currentRoutes() throws IOException {
+        try {
+            return routes.get();
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /// The same with one login for all registries.

@@ -175,12 +175,7 @@ final class Web {
     }
 
     private HttpURLConnection open(URI to) throws IOException {
-        RegistryRoutes routes;
-        try {
-            routes = settings.routes().get();
-        } catch (IllegalArgumentException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        RegistryRoutes routes = settings.currentRoutes();
         Optional<URI> proxy = routes.proxyFor(to);
         HttpURLConnection connection = proxy.isPresent()
                 ? through(proxy.get(), to)

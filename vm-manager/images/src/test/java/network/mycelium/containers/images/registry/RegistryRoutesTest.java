@@ -1,8 +1,10 @@
 package network.mycelium.containers.images.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +32,7 @@ class RegistryRoutesTest {
     }
 
     @Test
-    void the_proxy_comes_from_the_setting_or_the_environment() {
+    void the_proxy_comes_from_the_setting_or_the_environment() throws IOException {
         var environment =
                 Map.of("https_proxy", "proxy.example:3128", "NO_PROXY", ".corp.example, 192.0.2.0/25,one:5000");
         var routes = RegistryRoutes.of(List.of(), "", List.of(), environment);
@@ -43,15 +45,20 @@ class RegistryRoutesTest {
         }
         assertThat(routes.proxyFor(URI.create("http://a.example"))).isEmpty();
         assertThat(RegistryRoutes.of(List.of(), "http://own:1", List.of(), environment)
-                        .httpsProxy())
+                        .proxyFor(URI.create("https://a.example")))
                 .contains(URI.create("http://own:1"));
     }
 
     @Test
-    void an_invalid_proxy_is_refused_without_its_password() {
+    void an_invalid_proxy_is_refused_without_its_password_and_only_where_it_is_needed() throws IOException {
         for (String proxy : List.of("socks5://ann:secret@host:1", "http://ann:secret @host")) {
-            assertThatIllegalArgumentException()
-                    .isThrownBy(() -> RegistryRoutes.of(List.of(), proxy, List.of(), Map.of()))
+            var routes = RegistryRoutes.of(
+                    List.of(), "", List.of(), Map.of("HTTPS_PROXY", proxy, "NO_PROXY", "near.example"));
+            for (String direct : List.of("https://localhost:5000/", "https://near.example/", "http://far.example/")) {
+                assertThat(routes.proxyFor(URI.create(direct))).isEmpty();
+            }
+            assertThatIOException()
+                    .isThrownBy(() -> routes.proxyFor(URI.create("https://far.example/")))
                     .withMessageContaining("registry.proxy")
                     .withMessageNotContaining("secret");
         }
