@@ -1,5 +1,6 @@
 package network.mycelium.ipfs.provider.names;
 
+import network.mycelium.ipfs.replication.sync.NameSync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -72,7 +73,7 @@ final class FileService {
     <T> T read(String path, Duration timeout, Reader<T> reader) throws IOException {
         Workspace blocks = replica.open(timeout);
         try (var reading = new Reading(blocks, blocks::close)) {
-            Cid cid = isContentPath(path) ? reading.find(node.path(path)) : replica.find(MfsPath.parse(path), blocks);
+            Cid cid = isContentPath(path) ? reading.find(node.path(path)) : find(MfsPath.parse(path), blocks);
             return reader.read(reading, cid);
         }
     }
@@ -80,8 +81,16 @@ final class FileService {
     Stat stat(MfsPath path, Duration timeout) throws IOException {
         Workspace blocks = replica.open(timeout);
         try (var reading = new Reading(blocks, blocks::close)) {
-            return reading.stat(replica.find(path, blocks));
+            return reading.stat(find(path, blocks));
         }
+    }
+
+    private Cid find(MfsPath path, Workspace blocks) throws IOException {
+        Optional<NameSync> sync = membership.sync();
+        if (sync.isPresent()) {
+            sync.get().catchUp();
+        }
+        return replica.find(path, blocks);
     }
 
     /// Writes a part of a file to a stream, which is opened only after the checks.

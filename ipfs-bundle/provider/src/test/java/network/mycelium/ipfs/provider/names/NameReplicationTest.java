@@ -150,6 +150,12 @@ class NameReplicationTest {
     }
 
     @Test
+    void the_first_read_of_a_new_member_finds_the_files_of_the_others() throws Exception {
+        join("ann").write("/early", "written before", FLUSH);
+        assertThat(join("bob").read("/early")).isEqualTo("written before");
+    }
+
+    @Test
     void a_full_member_keeps_its_version_confirms_nothing_and_says_why() throws Exception {
         NamesNode ann = join("ann");
         NamesNode full = join("full", SMALL_QUOTA);

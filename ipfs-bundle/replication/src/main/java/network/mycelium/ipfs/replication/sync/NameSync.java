@@ -1,12 +1,12 @@
 package network.mycelium.ipfs.replication.sync;
 
+import java.util.function.Function;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +48,7 @@ public final class NameSync {
     private static final Duration PERIOD = Duration.ofSeconds(10);
     private static final Duration SPACING = Duration.ofMillis(500);
     private static final Duration MERGE_WAIT = Duration.ofSeconds(2);
+    private static final Duration CATCH_UP = Duration.ofSeconds(5);
     /// The members that a round contacts after a change, and that a lookup asks.
     private static final int FANOUT = 3;
 
@@ -83,6 +84,7 @@ public final class NameSync {
     private final VersionFetcher fetcher;
     private final AutoCloseable handler;
     private final AutoCloseable listener;
+    private volatile boolean isCaughtUp;
 
     /// Registers the protocol.
     ///
@@ -239,17 +241,30 @@ public final class NameSync {
         }
     }
 
+    /// Fetches the changes that this node missed while it did not run. Only calls before the first one has ended wait,
+    /// for a few seconds at most.
+    public void catchUp() throws IOException {
+        if (!isCaughtUp) {
+            askLive(CATCH_UP, peer -> () -> {
+                ByteString theirs = call(peer, NamesRequest.newBuilder().setVersion(currentVersion()))
+                        .getVersion();
+                return theirs.isEmpty() ? theirs : fetcher.await(peer, TreeVersion.parse(theirs.toByteArray()), CATCH_UP);
+            });
+            isCaughtUp = true;
+        }
+    }
+
     /// Asks live members for a newer record of a name. Those that do not respond in time are ignored.
     public void lookUp(IpnsName name, Duration timeout) throws IOException {
-        List<Callable<NamesResponse>> calls = new ArrayList<>();
-        for (PeerId peer : partners.live(FANOUT)) {
-            calls.add(() -> call(peer, NamesRequest.newBuilder().setName(named(name))));
-        }
+        askLive(timeout, peer -> () -> call(peer, NamesRequest.newBuilder().setName(named(name))));
+    }
+
+    private void askLive(Duration timeout, Function<PeerId, Callable<Object>> question) throws IOException {
         try {
-            threads.invokeAll(calls, timeout.toNanos(), TimeUnit.NANOSECONDS);
+            threads.invokeAll(partners.live(FANOUT).stream().map(question).toList(), timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("The lookup of %s was interrupted".formatted(name));
+            throw new InterruptedIOException("The request to other members was interrupted");
         } catch (RejectedExecutionException e) {
             throw new IOException("The component is stopping", e);
         }
