@@ -93,6 +93,11 @@ final class Binding {
             throw missing(required.get(words.size()));
         }
         if (words.size() > arguments.size() && arguments.stream().noneMatch(Parameter::repeated)) {
+            for (String word : words) {
+                if (word.matches("-[a-zA-Z]{1,2}")) {
+                    throw new UsageException("Unknown option %s.".formatted(word));
+                }
+            }
             // Not the argument itself: it may be the rest of a secret that lacks its quotes.
             throw new UsageException(
                     arguments.isEmpty()

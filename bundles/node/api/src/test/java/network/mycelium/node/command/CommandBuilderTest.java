@@ -102,6 +102,7 @@ class CommandBuilderTest {
     @CsvSource(delimiter = '|', textBlock = """
             ''                  | Missing argument DEPLOYMENT.
             web 1 2             | Too many arguments: expected none after N.
+            -n web 2            | Unknown option -n.
             web 1001            | Invalid N "1001": expected an integer from 0 to 1000, or all.
             web --memroy=1      | Unknown option --memroy. Did you mean --memory?
             web --follow=1      | Option --follow takes no value.

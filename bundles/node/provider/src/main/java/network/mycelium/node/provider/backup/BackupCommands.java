@@ -70,7 +70,7 @@ public final class BackupCommands implements CommandGroup {
                         .details(
                                 "The backup includes the node's key. It is encrypted with a passphrase, which the command asks"
                                         + " for unless an option supplies it. `mycelium restore` reads the backup.")
-                        .argument("FILE", PATH, "The file to write, outside the node home")
+                        .argument("FILE", PATH, "The file to write or replace, outside the node home")
                         .option(
                                 "--passphrase-file FILE",
                                 PATH,
