@@ -1,6 +1,5 @@
 package network.mycelium.ipfs.provider.names;
 
-import network.mycelium.ipfs.replication.sync.NameSync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,6 +28,7 @@ import network.mycelium.ipfs.replication.mfs.TreeReplica;
 import network.mycelium.ipfs.replication.mfs.TreeReplica.Change;
 import network.mycelium.ipfs.replication.mfs.TreeVersion;
 import network.mycelium.ipfs.replication.mfs.VersionStore.Workspace;
+import network.mycelium.ipfs.replication.sync.NameSync;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// The operations on the mutable file system, for commands and RPC. Thread-safe.

@@ -1,6 +1,5 @@
 package network.mycelium.ipfs.replication.sync;
 
-import java.util.function.Function;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -20,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import network.mycelium.ipfs.replication.ipns.IpnsName;
 import network.mycelium.ipfs.replication.ipns.IpnsRecord;
 import network.mycelium.ipfs.replication.ipns.IpnsRecords;
@@ -248,7 +248,9 @@ public final class NameSync {
             askLive(CATCH_UP, peer -> () -> {
                 ByteString theirs = call(peer, NamesRequest.newBuilder().setVersion(currentVersion()))
                         .getVersion();
-                return theirs.isEmpty() ? theirs : fetcher.await(peer, TreeVersion.parse(theirs.toByteArray()), CATCH_UP);
+                return theirs.isEmpty()
+                        ? theirs
+                        : fetcher.await(peer, TreeVersion.parse(theirs.toByteArray()), CATCH_UP);
             });
             isCaughtUp = true;
         }
@@ -261,7 +263,8 @@ public final class NameSync {
 
     private void askLive(Duration timeout, Function<PeerId, Callable<Object>> question) throws IOException {
         try {
-            threads.invokeAll(partners.live(FANOUT).stream().map(question).toList(), timeout.toNanos(), TimeUnit.NANOSECONDS);
+            threads.invokeAll(
+                    partners.live(FANOUT).stream().map(question).toList(), timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("The request to other members was interrupted");

@@ -21,14 +21,9 @@ import network.mycelium.containers.images.model.Reference;
 /// @param direct hosts, domains and IPv4 ranges that are reached without the proxy, as in `NO_PROXY`
 /// @param authorities PEM files and directories of them that are trusted besides Java's own; they need not exist
 public record RegistryRoutes(
-        List<Mirror> mirrors,
-        String httpsProxy,
-        String httpProxy,
-        List<String> direct,
-        List<Path> authorities) {
+        List<Mirror> mirrors, String httpsProxy, String httpProxy, List<String> direct, List<Path> authorities) {
     /// No mirror, no proxy, and Java's own authorities.
-    public static final RegistryRoutes DIRECT =
-            new RegistryRoutes(List.of(), "", "", List.of(), List.of());
+    public static final RegistryRoutes DIRECT = new RegistryRoutes(List.of(), "", "", List.of(), List.of());
 
     /// Where Debian, Red Hat, SUSE and Alpine store the authorities that the host trusts.
     private static final List<String> SYSTEM_BUNDLES = List.of(
