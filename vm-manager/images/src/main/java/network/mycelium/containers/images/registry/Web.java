@@ -192,11 +192,16 @@ final class Web {
         if (proxy.getUserInfo() != null) {
             String[] login = (proxy.getUserInfo() + (proxy.getUserInfo().contains(":") ? "" : ":")).split(":", 2);
             connection.setAuthenticator(new Authenticator() {
+                private boolean sent;
+
                 @Override
                 protected PasswordAuthentication getPasswordAuthentication() {
-                    return getRequestorType() == RequestorType.PROXY
-                            ? new PasswordAuthentication(login[0], login[1].toCharArray())
-                            : null;
+                    // The JDK would send a wrong password twenty times, which can lock the account.
+                    if (getRequestorType() != RequestorType.PROXY || sent) {
+                        return null;
+                    }
+                    sent = true;
+                    return new PasswordAuthentication(login[0], login[1].toCharArray());
                 }
             });
         }

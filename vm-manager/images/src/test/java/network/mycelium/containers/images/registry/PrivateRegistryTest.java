@@ -17,10 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import network.mycelium.containers.images.TestLayouts;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PrivateRegistryTest {
     private static final String HOST = "registry.invalid";
     private static final Login LOGIN = new Login("ann", "secret");
+    private static final String CHALLENGE = "HTTP/1.1 407 Proxy Authentication Required\r\n"
+            + "Proxy-Authenticate: Basic realm=\"proxy\"\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
 
     @TempDir
     Path home;
@@ -42,11 +46,8 @@ class PrivateRegistryTest {
         Path trusted = Files.createDirectory(home.resolve("trusted"));
         HttpsServer server = registry();
         try (var proxy = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> serve(proxy, server.getAddress()));
-            var routes = RegistryRoutes.of(
-                    List.of(), "127.0.0.1:" + proxy.getLocalPort(), List.of(trusted.toString()), Map.of());
-            var registries = new Registries(new RegistrySettings(
-                    _ -> Optional.empty(), _ -> false, Duration.ofMinutes(1), _ -> true, () -> routes));
+            Thread.ofVirtual().start(() -> serve(proxy, server.getAddress(), _ -> true));
+            Registries registries = through("127.0.0.1:" + proxy.getLocalPort(), trusted);
             assertThatIOException()
                     .isThrownBy(() -> registries.accepts(HOST, LOGIN))
                     .withMessageContaining("registry.invalid is from an unknown authority")
@@ -62,6 +63,37 @@ class PrivateRegistryTest {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void the_proxy_gets_its_password_and_a_wrong_one_only_once() throws Exception {
+        HttpsServer server = registry();
+        Path trusted = home.resolve("cert.pem");
+        try (var proxy = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Thread.ofVirtual()
+                    .start(() -> serve(proxy, server.getAddress(), head -> head.contains(authorization("ci:p@ss:1"))));
+            String address = "@127.0.0.1:" + proxy.getLocalPort();
+
+            assertThatIOException()
+                    .isThrownBy(() -> through("ci:guess" + address, trusted).accepts(HOST, LOGIN))
+                    .withMessageContaining("the proxy requires a valid user and password")
+                    .withMessageNotContaining("guess");
+            assertThat(tunnels).containsOnlyOnce(authorization("ci:guess"));
+            assertThat(through("ci:p%40ss:1" + address, trusted).accepts(HOST, LOGIN))
+                    .isTrue();
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static String authorization(String login) {
+        return "Proxy-Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(US_ASCII));
+    }
+
+    private static Registries through(String proxy, Path trusted) {
+        var routes = RegistryRoutes.of(List.of(), proxy, List.of(trusted.toString()), Map.of());
+        return new Registries(new RegistrySettings(
+                _ -> Optional.empty(), _ -> false, Duration.ofMinutes(1), _ -> true, () -> routes));
     }
 
     private HttpsServer registry() throws Exception {
@@ -85,12 +117,20 @@ class PrivateRegistryTest {
         return server;
     }
 
-    private void serve(ServerSocket proxy, InetSocketAddress target) {
+    private void serve(ServerSocket proxy, InetSocketAddress target, Predicate<List<String>> admits) {
         while (!proxy.isClosed()) {
             try {
                 Socket client = proxy.accept();
                 var head = new BufferedReader(new InputStreamReader(client.getInputStream(), US_ASCII));
-                tunnels.addAll(head.lines().takeWhile(line -> !line.isEmpty()).toList());
+                List<String> lines =
+                        head.lines().takeWhile(line -> !line.isEmpty()).toList();
+                tunnels.addAll(lines);
+                if (!admits.test(lines)) {
+                    try (client) {
+                        client.getOutputStream().write(CHALLENGE.getBytes(US_ASCII));
+                    }
+                    continue;
+                }
                 var server = new Socket(target.getAddress(), target.getPort());
                 client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(US_ASCII));
                 Thread.ofVirtual().start(() -> copy(client, server));
