@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
+import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -84,9 +86,39 @@ class JobsIT {
                 .contains("a tenant cannot mount host paths");
         assertThat(network.container("deploy", "cache", "--depends-on", "app").err())
                 .contains("cycle: cache -> app -> cache");
+        assertThatATenantTokenReachesOnlyItsNamespace();
         for (String name : List.of("app", "cache", "cache.shop", "check")) {
             out("undeploy", name);
         }
+    }
+
+    private static void assertThatATenantTokenReachesOnlyItsNamespace() throws Exception {
+        String token = new JSONObject(founder()
+                        .send("http", "token", "new", "tenant", "--operator", "--namespaces", "shop", "--json")
+                        .ok()
+                        .out())
+                .getString("token");
+
+        assertThat(call(token, "container/services"))
+                .contains("cache.shop")
+                .doesNotContain("\"app\"")
+                .endsWith("200");
+        assertThat(call(token, "container/scale", "cache.shop", "2")).endsWith("200");
+        assertThat(call(token, "container/scale", "cache", "0")).contains("outside of the permitted namespaces");
+        assertThat(call(token, "network/members")).endsWith("403");
+        assertThat(network.holders("cache")).isNotEmpty();
+    }
+
+    /// The body and the status of a GET, or of a POST if there are arguments.
+    private static String call(String token, String route, String... arguments) throws Exception {
+        String port = Files.readString(founder().home.resolve("run/http-port"));
+        List<String> curl = new ArrayList<>(List.of("curl", "-s", "-w", "%{http_code}", "--oauth2-bearer", token));
+        if (arguments.length > 0) {
+            curl.addAll(
+                    List.of("--json", new JSONObject().put("words", arguments).toString()));
+        }
+        curl.add("http://127.0.0.1:" + port + "/api/v1/" + route);
+        return network.host(0).run(curl.toArray(String[]::new)).strip();
     }
 
     @Test
