@@ -71,14 +71,19 @@ class PrivateRegistryTest {
         Path trusted = home.resolve("cert.pem");
         try (var proxy = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual()
-                    .start(() -> serve(proxy, server.getAddress(), head -> head.contains(authorization("ci:p@ss:1"))));
+                    .start(() -> serve(
+                            proxy,
+                            server.getAddress(),
+                            head -> head.stream().anyMatch(authorization("ci:p@ss:1")::equalsIgnoreCase)));
             String address = "@127.0.0.1:" + proxy.getLocalPort();
 
             assertThatIOException()
                     .isThrownBy(() -> through("ci:guess" + address, trusted).accepts(HOST, LOGIN))
                     .withMessageContaining("the proxy requires a valid user and password")
                     .withMessageNotContaining("guess");
-            assertThat(tunnels).containsOnlyOnce(authorization("ci:guess"));
+            assertThat(tunnels)
+                    .filteredOn(authorization("ci:guess")::equalsIgnoreCase)
+                    .hasSize(1);
             assertThat(through("ci:p%40ss:1" + address, trusted).accepts(HOST, LOGIN))
                     .isTrue();
         } finally {
