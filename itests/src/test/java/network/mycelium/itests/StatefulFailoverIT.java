@@ -29,10 +29,10 @@ class StatefulFailoverIT {
     @Test
     void it_fails_over_with_its_name_and_never_runs_twice() throws Exception {
         try (var network = new ContainerNetwork(temp, 3)) {
-            network.push("redis");
+            network.push("busybox");
             direct(network.nodes.getFirst(), "containers");
             Path file = Files.writeString(temp.resolve("store.json"), """
-                    {"name": "store", "image": "redis", "stateful": true, "replicas": 1,
+                    {"name": "store", "image": "busybox", "command": ["sleep", "3600"], "stateful": true, "replicas": 1,
                      "placement": {"prefer": [{"members": "%s", "weight": 100}]}}""".formatted(peer(network.nodes.get(ISOLATED))));
             network.container("deploy", "--file", file.toString(), "--wait", "180")
                     .ok();
