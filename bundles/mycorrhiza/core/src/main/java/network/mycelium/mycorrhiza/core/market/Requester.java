@@ -46,16 +46,22 @@ final class Requester implements HeldGrant.Listener {
     }
 
     /// Queues the stored requests again, the oldest first.
-    void restore(Map<String, Wire.StoredRequest> stored) {
-        stored.entrySet().stream()
-                .sorted(Comparator.comparingLong(entry -> entry.getValue().getCreated()))
-                .forEach(entry -> {
-                    Wire.StoredRequest request = entry.getValue();
-                    if (!request.getGrant().isEmpty()) {
-                        release(WireValues.peer(request.getProvider()), request.getGrant());
-                    }
-                    add(OpenRequest.restore(entry.getKey(), request));
+    void restore(List<OpenRequest.Restored> stored) {
+        stored.stream()
+                .sorted(Comparator.comparing(one -> one.request().created))
+                .forEach(one -> {
+                    one.grant().ifPresent(grant -> settle(one.request(), grant));
+                    add(one.request());
                 });
+    }
+
+    /// The provider has metered the grant since the crash, and would count that use as unsigned.
+    private void settle(OpenRequest request, OpenRequest.FormerGrant grant) {
+        release(grant.provider(), grant.id());
+        long unsigned = node.now() - node.timers.time(grant.meteredUntil());
+        long limit = Math.min(ProvidedGrants.LEASE, request.remaining());
+        signer.used(grant.provider(), request.request.amounts(), Math.clamp(unsigned, 0, limit));
+        request.save(node.ports.store());
     }
 
     RequestStatus submit(ResourceRequest request, Optional<Job> job) throws MarketException {
@@ -127,6 +133,7 @@ final class Requester implements HeldGrant.Listener {
 
     void membersChanged(Set<PeerId> departed) {
         demand.membersChanged();
+        signer.retry(node::isMember);
         held().filter(grant -> departed.contains(grant.provider)).forEach(HeldGrant::probe);
     }
 
@@ -144,6 +151,7 @@ final class Requester implements HeldGrant.Listener {
                 request.save(node.ports.store());
             }
         }
+        signer.flush();
     }
 
     void onStanding(PeerId broker, Wire.Standing standing) {
@@ -187,6 +195,7 @@ final class Requester implements HeldGrant.Listener {
             request.reason = "Waiting for " + node.name(provider) + " to start the grant.";
             request.grant = new HeldGrant(node, signer, request, provider, reserved, this);
             request.grant.send();
+            signer.retry(provider::equals);
             demand.withdraw(id, request.attempt);
         }
     }
@@ -208,7 +217,7 @@ final class Requester implements HeldGrant.Listener {
     void onRenewed(PeerId provider, Wire.Renewed renewed) {
         OpenRequest request = open.get(renewed.getRequest());
         if (request == null || !holds(request, provider, renewed.getGrant())) {
-            release(provider, WireValues.id(renewed.getGrant()));
+            release(provider, WireValues.id(renewed.getGrant()), true);
         } else if (request.grant.acknowledge(renewed.getNumber())) {
             start(request);
             request.save(node.ports.store());
@@ -250,7 +259,10 @@ final class Requester implements HeldGrant.Listener {
         } else if (completed && served >= grant.duration - grant.duration / 1000 - END_TOLERANCE) {
             finish(request, RequestStatus.State.COMPLETED, "Its duration passed.", Optional.empty());
         } else {
-            if (end.getCause() != Wire.EndCause.END_CAUSE_RECLAIMED) {
+            if (end.getCause() == Wire.EndCause.END_CAUSE_RECLAIMED || end.getCause() == Wire.EndCause.UNRECOGNIZED) {
+                // The owner may do this. A cheap provider that always does would otherwise keep the request forever.
+                demand.avoided.add(provider);
+            } else {
                 blame(grant);
             }
             requeue(request, served, text.isEmpty() ? "The provider ended the grant early." : text);
@@ -260,7 +272,7 @@ final class Requester implements HeldGrant.Listener {
     @Override
     public void unreachable(OpenRequest request) {
         HeldGrant grant = request.grant;
-        release(grant.provider, grant.id);
+        release(grant.provider, grant.id, true);
         blame(grant);
         String reason = grant.wasWatching() ? "The provider did not respond." : "This node was suspended.";
         requeue(request, grant.provenMillis(), reason);
@@ -268,6 +280,7 @@ final class Requester implements HeldGrant.Listener {
 
     @Override
     public void elapsed(OpenRequest request) {
+        release(request.grant.provider, request.grant.id);
         finish(request, RequestStatus.State.COMPLETED, "Its duration passed.", Optional.empty());
     }
 
@@ -326,9 +339,14 @@ final class Requester implements HeldGrant.Listener {
     }
 
     private void release(PeerId provider, String grant) {
+        release(provider, grant, false);
+    }
+
+    private void release(PeerId provider, String grant, boolean lost) {
         node.send(
                 provider,
-                NodeContext.message().setRelease(Wire.Release.newBuilder().setGrant(grant)));
+                NodeContext.message()
+                        .setRelease(Wire.Release.newBuilder().setGrant(grant).setLost(lost)));
     }
 
     private RequestStatus publish(RequestStatus status) {

@@ -15,8 +15,10 @@ import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.node.resources.Resource;
+import network.mycelium.schemas.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +66,11 @@ class MarketCommandsTest {
                 request --cpus 1 --input text          | requires --job
                 request --cpus 1 --job Big_Job         | Invalid job kind
                 request --cpus 1 --deadline 2001-01-01T00:00:00Z | has passed
+                request --cpus 1 --data-size 1G        | require each other
+                request --type gold                    | knowledge_base
+                request --type learned_patterns        | info fetch ID
+                share --type threat-intelligence       | info share FILE --type threat_intelligence
+                share --type memory_capacity --cpus 1  | add --memory or --disk
                 why r-0                                | no request r-0
                 cancel                                 | --all
                 cancel r-0                             | no request r-0
@@ -107,9 +114,43 @@ class MarketCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_request_that_no_member_could_serve_fails() {
         oak.ok("share --cpus 2");
         assertThat(oak.run("request --cpus 64 --wait").err()).contains("No member could ever serve it");
+    }
+
+    @Test
+    void the_first_characters_of_an_id_name_a_request() {
+        String id = oak.request("--type computational_power --cpus 1");
+        assertThat(oak.run("cancel r-").err()).contains("no request r-");
+        assertThat(oak.ok("cancel " + id.substring(0, 6))).contains(id + " is cancelled");
+    }
+
+    @Test
+    void a_request_goes_to_the_member_that_stores_its_data() {
+        TestMarkets.Node elm = markets.add("elm");
+        oak.ok("share --cpus 4");
+        elm.ok("share --cpus 4");
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("oak", "elm"));
+        for (String member : List.of("elm", "elm", "oak", "oak")) {
+            assertThat(oak.ok("request --cpus 1 --data-size 50G --wait --data-on " + member))
+                    .contains("on " + member);
+        }
+    }
+
+    @Test
+    void too_many_requests_are_refused_before_any_is_submitted() {
+        oak.request("--cpus 1");
+        assertThat(oak.run("request --cpus 1 --count 1000").err()).contains("the limit is 1000");
+        assertThat(oak.market.requests()).hasSize(1);
+    }
+
+    @Test
+    void an_offer_shows_what_a_request_can_select() {
+        oak.ok("share --cpus 1 --label os=linux --region north --hours 19:00-07:00 --zone Europe/Oslo");
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("os=linux", "19:00-07:00 Europe/Oslo"));
+        assertThat(oak.ok("offers --json")).contains("\"labels\":{\"os\":\"linux\"}", "\"region\":\"north\"");
     }
 
     @Test
@@ -148,10 +189,16 @@ class MarketCommandsTest {
                     now.minus(Duration.ofDays(days)),
                     now.minus(Duration.ofDays(days - 5)),
                     "");
-            oak.market.driver.store.log(new GrantEvent(grant, GrantEvent.Side.REQUESTER, Optional.empty(), true));
+            oak.market.driver.history.add(new GrantEvent(grant, GrantEvent.Side.REQUESTER, Optional.empty(), true));
         }
         assertThat(oak.ok("grants --all")).contains("g-5").doesNotContain("g-100");
         assertThat(oak.ok("predict")).containsPattern("computational_power +CPUs +formula +(3\\.0|2\\.99)");
+    }
+
+    @Test
+    void the_schema_of_the_queries_follows_the_conventions() {
+        assertThat(Schema.of("mycelium/mycorrhiza/v1/market_query.proto").objections())
+                .isEmpty();
     }
 
     @Test
