@@ -82,6 +82,11 @@
     <module>bundles/dashboard</module>
     <module>bundles/trust/api</module>
     <module>bundles/trust/provider</module>
+    <module>bundles/mycorrhiza/api</module>
+    <module>bundles/mycorrhiza/core</module>
+    <module>bundles/mycorrhiza/market</module>
+    <module>bundles/mycorrhiza/mesh</module>
+    <module>bundles/mycorrhiza/simulate</module>
     <module>bundles/greeter/api</module>
     <module>bundles/greeter/provider</module>
     <module>itests/kit</module>
@@ -144,6 +149,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><version>${project.version}</version></dependency>

@@ -1,0 +1,2 @@
+/// The component `market`.
+package network.mycelium.mycorrhiza.provider.market;

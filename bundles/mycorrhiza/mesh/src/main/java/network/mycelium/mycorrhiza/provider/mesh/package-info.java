@@ -1,0 +1,2 @@
+/// The component `mesh`.
+package network.mycelium.mycorrhiza.provider.mesh;

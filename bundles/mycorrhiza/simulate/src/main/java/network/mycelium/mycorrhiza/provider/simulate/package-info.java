@@ -1,0 +1,2 @@
+/// The component `simulate`.
+package network.mycelium.mycorrhiza.provider.simulate;
