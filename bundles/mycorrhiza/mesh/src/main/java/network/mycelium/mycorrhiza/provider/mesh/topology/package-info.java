@@ -1,0 +1,2 @@
+/// Cards, links and the map.
+package network.mycelium.mycorrhiza.provider.mesh.topology;
