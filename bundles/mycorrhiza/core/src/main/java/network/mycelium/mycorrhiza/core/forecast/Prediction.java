@@ -18,9 +18,8 @@ public sealed interface Prediction {
     /// @param seasonHours the length of the cycle: 168 with two weeks of history, otherwise 24
     /// @param historical the present level of demand, without its cycle
     /// @param cycle the multiplier of the predicted hour
-    /// @param weeklyRate the growth per week as a fraction of `historical`; empty, and taken as zero, with less than
-    ///     two weeks of history
-    /// @param formula `historical × cycle × (1 + weeklyRate × horizonHours / 168)`, and never below zero
+    /// @param weeklyRate the growth per week as a fraction of `historical`; empty with less than two weeks of history
+    /// @param formula `historical * cycle * (1 + weeklyRate * horizonHours / 168)`, and never below zero
     /// @param seasonalNaive the latest demand at the same point of the cycle
     /// @param lastValue the demand of the last hour
     record Forecast(
