@@ -18,7 +18,7 @@ public sealed interface Prediction {
     /// @param seasonHours the length of the cycle: 168 with two weeks of history, otherwise 24
     /// @param historical the present level of demand, without its cycle
     /// @param cycle the multiplier of the predicted hour
-    /// @param weeklyRate the growth per week as a fraction of `historical`; empty with less than two weeks of history
+    /// @param weeklyRate the growth per week relative to `historical`; empty before two weeks of history
     /// @param formula `historical * cycle * (1 + weeklyRate * horizonHours / 168)`, and never below zero
     /// @param seasonalNaive the latest demand at the same point of the cycle
     /// @param lastValue the demand of the last hour
@@ -38,10 +38,10 @@ public sealed interface Prediction {
     /// @param pastError empty if the history is too short to try the method at this horizon
     record Estimate(double demand, Optional<PastError> pastError) {}
 
-    /// The error of a method over the last week, where each forecast read only the hours before its horizon.
+    /// The error of a method over the last week. Each forecast read only the hours before its horizon.
     ///
     /// @param forecasts how many hours were predicted
     /// @param meanAbsolute in the unit of the history
-    /// @param mape the mean absolute percentage error, in percent, over the hours with demand; empty if none had any
+    /// @param mape the mean absolute percentage error of the hours with demand; empty if none had any
     record PastError(int forecasts, double meanAbsolute, OptionalDouble mape) {}
 }
