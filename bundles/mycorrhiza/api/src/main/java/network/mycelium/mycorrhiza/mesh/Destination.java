@@ -44,7 +44,7 @@ public sealed interface Destination {
     ///
     /// @param minimum the least free amount, in the resource's unit; positive
     /// @param specialization members with this specialization attract the packet four times as much; empty for none
-    /// @param maxPrice a member accepts the packet only if it has an offer at this price or less; empty for no condition
+    /// @param maxPrice the receiver needs an offer at this price or less; empty for no condition
     record Gradient(Quantity resource, double minimum, String specialization, Optional<Price> maxPrice)
             implements Destination {
         public Gradient {

@@ -19,8 +19,8 @@ public interface Propagation {
     /// Signs and queues a packet, and returns without waiting for the network.
     ///
     /// @return the packet's ID
-    /// @throws IllegalArgumentException if the payload does not fit the schema of its type, or a receiver is no member
-    /// @throws IllegalStateException if this node sends more than 100 packets a second
+    /// @throws IllegalArgumentException if the payload is invalid for its type, or a receiver is not a member
+    /// @throws IllegalStateException if this node lacks standard access, or sends more than 100 packets a second
     String send(Information information);
 
     /// The present state of one of the last 1,024 packets that this node sent since the component started.

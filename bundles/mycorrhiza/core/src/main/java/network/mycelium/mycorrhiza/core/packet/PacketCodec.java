@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import network.mycelium.libp2p.Envelopes;
@@ -61,6 +62,11 @@ public final class PacketCodec {
         SignedPacket packet = decode(envelope);
         verify(packet);
         return packet;
+    }
+
+    /// Decodes and verifies an envelope in Base64.
+    public SignedPacket open(String base64) {
+        return open(Base64.getDecoder().decode(base64));
     }
 
     /// @throws IllegalArgumentException if the sender did not sign the packet for this network

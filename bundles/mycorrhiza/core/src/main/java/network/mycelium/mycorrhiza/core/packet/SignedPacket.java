@@ -1,6 +1,7 @@
 package network.mycelium.mycorrhiza.core.packet;
 
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.mesh.Information;
@@ -49,6 +50,11 @@ public final class SignedPacket {
 
     public byte[] envelope() {
         return envelope;
+    }
+
+    /// The envelope as text, which [PacketCodec#open(String)] reads.
+    public String base64() {
+        return Base64.getEncoder().encodeToString(envelope);
     }
 
     /// The form that handlers get.
