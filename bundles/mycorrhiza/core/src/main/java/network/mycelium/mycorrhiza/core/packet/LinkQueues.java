@@ -28,7 +28,11 @@ final class LinkQueues {
     private long sentBytes;
     private long dropped;
 
-    private record Queued(Frame frame, long since) {}
+    private record Queued(Frame frame, long since) {
+        Frame aged(long now) {
+            return frame.olderBy(TimeUnit.NANOSECONDS.toMillis(now - since));
+        }
+    }
 
     private static final class Link {
         final Map<PacketPriority, Deque<Queued>> queues = new EnumMap<>(PacketPriority.class);
@@ -36,7 +40,7 @@ final class LinkQueues {
         final long bandwidth;
         long bytes;
         /// Null if none is under way.
-        Frame writing;
+        Queued writing;
 
         Link(long bandwidth, long now) {
             this.bandwidth = bandwidth;
@@ -102,7 +106,7 @@ final class LinkQueues {
             }
             byte[] encoded = frame.encode();
             link.budget.take(encoded.length, now);
-            link.writing = frame;
+            link.writing = new Queued(frame, now);
             sent++;
             sentBytes += encoded.length;
             host.write(peer, encoded);
@@ -116,7 +120,7 @@ final class LinkQueues {
                 .orElseThrow()
                 .remove();
         account(link, -first.frame().size());
-        return first.frame().olderBy(TimeUnit.NANOSECONDS.toMillis(now - first.since()));
+        return first.aged(now);
     }
 
     void written(PeerId peer) {
@@ -132,7 +136,8 @@ final class LinkQueues {
         List<Frame> unsent = new ArrayList<>();
         Link link = links.remove(peer);
         if (link != null && link.writing != null) {
-            unsent.add(link.writing);
+            // Slow failures age a frame, so it cannot alternate between dead relays for ever.
+            unsent.add(link.writing.aged(host.nanos()));
         }
         while (link != null && link.bytes > 0) {
             unsent.add(next(link, host.nanos()));

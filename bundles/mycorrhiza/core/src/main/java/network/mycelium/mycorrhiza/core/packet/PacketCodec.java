@@ -1,6 +1,5 @@
 package network.mycelium.mycorrhiza.core.packet;
 
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -18,7 +17,7 @@ public final class PacketCodec {
     /// The size limit of an envelope in bytes. It holds the largest payload, receivers and rules together.
     public static final int MAX_ENVELOPE = 40 * 1024;
 
-    private static final byte[] TYPE = "packet".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] TYPE = new byte[0];
     private static final int ID_BYTES = 16;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 

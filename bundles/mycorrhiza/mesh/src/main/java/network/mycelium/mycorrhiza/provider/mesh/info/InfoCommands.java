@@ -100,8 +100,7 @@ public final class InfoCommands implements CommandGroup {
                 Command.named("get", "Show a packet and its payload")
                         .argument("ID", "The packet's ID, or its first digits")
                         .access(Access.READ_ONLY)
-                        .answers(
-                                "{id, type, sender, created:time, to, priority, hopLimit:integer, path:texts, payload, ...}")
+                        .answers("{id, type, sender, created:time, to, priority, path:texts, payload, ...}")
                         .example("3fa9c1d2")
                         .runs(this::get));
     }
