@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
+import network.mycelium.mycorrhiza.core.calendar.Calendar;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 
@@ -50,5 +51,11 @@ public record Offer(
     /// An available offer of the best quality that was never used.
     public static Offer of(PeerId provider, OfferTerms terms) {
         return new Offer(provider, terms, Status.AVAILABLE, Amounts.NONE, List.of(), BEST_QUALITY, Instant.EPOCH);
+    }
+
+    Calendar calendar(Instant now) {
+        var calendar = new Calendar(terms.amounts().minus(inUse), terms.hours(), now);
+        bookings.forEach(booking -> calendar.book(booking.amounts(), booking.window()));
+        return calendar;
     }
 }

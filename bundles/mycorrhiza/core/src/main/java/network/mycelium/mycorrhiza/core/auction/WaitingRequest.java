@@ -21,4 +21,8 @@ public record WaitingRequest(
     public static WaitingRequest of(String id, PeerId requester, ResourceRequest request, Instant since) {
         return new WaitingRequest(id, requester, request, since, Set.of());
     }
+
+    boolean mayStartAt(Instant start) {
+        return request.deadline().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE) >= start.toEpochMilli();
+    }
 }

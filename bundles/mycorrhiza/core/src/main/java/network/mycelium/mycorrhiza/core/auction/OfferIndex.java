@@ -1,0 +1,230 @@
+package network.mycelium.mycorrhiza.core.auction;
+
+import java.util.Arrays;
+
+/// Finds the cheapest offers that fit a request. Each block of 64 offers knows its least cost and price and its largest
+/// capacities, so a search skips most blocks. The index also holds the auction's prices, here called rates and charges
+/// to tell them from the owners' prices.
+final class OfferIndex {
+    private static final int BLOCK = Long.SIZE;
+
+    /// A key is a cost, then the offer's number of requests, then its turn. The last two spread equal requests.
+    private static final int COST_SHIFT = 32;
+
+    private static final int TURN_BITS = 20;
+    private static final int MAX_HOLDERS = (1 << COST_SHIFT - TURN_BITS) - 1;
+    private static final long TIE_BREAK = (1L << COST_SHIFT) - 1;
+
+    /// Above every cost and charge.
+    static final long UNLIMITED = 1L << 30;
+
+    private final Problem problem;
+    private final Lanes lanes;
+    private final Capacity capacity;
+
+    /// By offer and dimension, the charge for one unit.
+    private final double[] rates;
+
+    private final long[] packed;
+    private final long[] leastKey;
+    private final long[] blockPacked;
+    private final long[] blockKey;
+    private final long[] blockPrice;
+    private final int[] firstRegion;
+    private final int[] lastRegion;
+
+    private int best;
+    private long bestKey;
+    private long secondKey;
+    private long work;
+
+    /// Call [#capacityChanged] after each change of the capacity.
+    OfferIndex(Problem problem, Lanes lanes, Capacity capacity) {
+        this.problem = problem;
+        this.lanes = lanes;
+        this.capacity = capacity;
+        int offers = problem.offers.size();
+        int blocks = Math.ceilDiv(offers, BLOCK);
+        rates = new double[offers * Problem.DIMENSIONS];
+        packed = new long[offers];
+        leastKey = new long[offers];
+        blockPacked = new long[blocks];
+        blockKey = new long[blocks];
+        blockPrice = new long[blocks];
+        firstRegion = new int[blocks];
+        lastRegion = new int[blocks];
+        Arrays.setAll(packed, offer -> lanes.capacity(capacity, offer));
+        Arrays.setAll(leastKey, offer -> key(offer, capacity.holders(offer)));
+        for (int block = 0; block < blocks; block++) {
+            blockPrice[block] = Arrays.stream(problem.price, block * BLOCK, end(block))
+                    .min()
+                    .orElseThrow();
+            firstRegion[block] = problem.offerRegion[block * BLOCK];
+            lastRegion[block] = problem.offerRegion[end(block) - 1];
+            summarize(block);
+        }
+    }
+
+    void capacityChanged(int offer) {
+        packed[offer] = lanes.capacity(capacity, offer);
+        update(offer, capacity.holders(offer));
+        summarize(offer / BLOCK);
+    }
+
+    /// Raises a rate. Call [#update] afterwards.
+    void raise(int offer, int dimension, double amount) {
+        rates[offer * Problem.DIMENSIONS + dimension] += amount;
+    }
+
+    /// Applies an offer's rates and number of requests to its block.
+    void update(int offer, int holders) {
+        int block = offer / BLOCK;
+        long before = leastKey[offer];
+        leastKey[offer] = key(offer, holders);
+        if (before == blockKey[block] || leastKey[offer] < blockKey[block]) {
+            long least = Long.MAX_VALUE;
+            for (int j = block * BLOCK, end = end(block); j < end; j++) {
+                least = Math.min(least, leastKey[j]);
+            }
+            blockKey[block] = least;
+        }
+    }
+
+    /// The charge for a need at an offer's rates, rounded down.
+    long charge(long[] need, int offer) {
+        return (long) Math.min(UNLIMITED / 2.0, exactCharge(need, offer));
+    }
+
+    /// The charge for all of the capacity, rounded up. The requests that fit one offer together never pay more.
+    long totalCharge() {
+        long total = 0;
+        long[] all = new long[Problem.DIMENSIONS];
+        for (int offer = 0; offer < packed.length; offer++) {
+            for (int d = 0; d < all.length; d++) {
+                all[d] = capacity.left(offer, d);
+            }
+            total += (long) Math.ceil(exactCharge(all, offer));
+        }
+        return total;
+    }
+
+    /// The offer with the least cost plus charge below the limit, or [Problem#NONE].
+    int cheapest(int request, long limit) {
+        return search(request, limit, false);
+    }
+
+    /// As [#cheapest], and also finds [#secondCost].
+    int twoCheapest(int request, long limit) {
+        return search(request, limit, true);
+    }
+
+    /// The cost plus charge of the last search's best offer; the limit if there is none.
+    long bestCost() {
+        return bestKey >> COST_SHIFT;
+    }
+
+    long secondCost() {
+        return secondKey >> COST_SHIFT;
+    }
+
+    /// The blocks and offers examined so far: a measure of time that is equal on every node.
+    long work() {
+        return work;
+    }
+
+    private int search(int request, long limit, boolean two) {
+        best = Problem.NONE;
+        bestKey = limit << COST_SHIFT;
+        secondKey = bestKey;
+        for (int offer : problem.discounted[request]) {
+            consider(request, offer, two);
+        }
+        int region = problem.requestRegion[request];
+        long near = problem.requestCost[request] << COST_SHIFT;
+        long far = near + (problem.otherRegionCost[request] << COST_SHIFT);
+        // The blocks of the request's region come first, because they are likely to hold the best offer.
+        int found = Arrays.binarySearch(lastRegion, region);
+        int from = found < 0 ? -found - 1 : found;
+        while (from > 0 && lastRegion[from - 1] == region) {
+            from--;
+        }
+        int to = from;
+        while (to < firstRegion.length && firstRegion[to] <= region) {
+            to++;
+        }
+        scan(request, from, to, near, two);
+        scan(request, 0, from, far, two);
+        scan(request, to, blockKey.length, far, two);
+        work += blockKey.length + problem.discounted[request].length;
+        return best;
+    }
+
+    private void scan(int request, int from, int to, long extra, boolean two) {
+        long need = lanes.need(request);
+        long maxPrice = problem.maxPrice[request];
+        long[] allowed = problem.allowed[request];
+        for (int block = from; block < to; block++) {
+            long limit = secondKey - extra;
+            if (blockKey[block] < limit
+                    && blockPrice[block] <= maxPrice
+                    && Lanes.fits(need, blockPacked[block])
+                    && allowed[block] != 0) {
+                work += BLOCK;
+                for (int offer = block * BLOCK, end = end(block); offer < end; offer++) {
+                    // One branch that is rarely taken, in place of two that are hard to predict.
+                    if (((leastKey[offer] - limit) & Lanes.signIfFits(need, packed[offer])) < 0) {
+                        consider(request, offer, two);
+                        limit = secondKey - extra;
+                    }
+                }
+            }
+        }
+    }
+
+    private void consider(int request, int offer, boolean two) {
+        if (offer == best || !problem.allows(request, offer)) {
+            return;
+        }
+        work += Problem.DIMENSIONS;
+        long cost = problem.cost(request, offer) + charge(problem.need[request], offer);
+        long key = cost << COST_SHIFT | (leastKey[offer] & TIE_BREAK);
+        if (key < secondKey && capacity.fits(request, offer)) {
+            if (key < bestKey) {
+                secondKey = two ? bestKey : key;
+                bestKey = key;
+                best = offer;
+            } else {
+                secondKey = key;
+            }
+        }
+    }
+
+    private double exactCharge(long[] need, int offer) {
+        double charge = 0;
+        for (int d = 0; d < Problem.DIMENSIONS; d++) {
+            charge += rates[offer * Problem.DIMENSIONS + d] * (double) need[d];
+        }
+        return charge;
+    }
+
+    private long key(int offer, int holders) {
+        return (problem.offerCost[offer] + charge(problem.minNeed, offer)) << COST_SHIFT
+                | (long) Math.min(holders, MAX_HOLDERS) << TURN_BITS
+                | problem.turn[offer];
+    }
+
+    private void summarize(int block) {
+        long largest = packed[block * BLOCK];
+        long least = Long.MAX_VALUE;
+        for (int offer = block * BLOCK, end = end(block); offer < end; offer++) {
+            largest = Lanes.max(largest, packed[offer]);
+            least = Math.min(least, leastKey[offer]);
+        }
+        blockPacked[block] = largest;
+        blockKey[block] = least;
+    }
+
+    private int end(int block) {
+        return Math.min(packed.length, (block + 1) * BLOCK);
+    }
+}

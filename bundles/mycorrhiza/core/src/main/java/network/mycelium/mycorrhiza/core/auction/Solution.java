@@ -1,0 +1,82 @@
+package network.mycelium.mycorrhiza.core.auction;
+
+/// The second stage of a round: an assignment, its value, and a bound on the value of every other assignment.
+final class Solution {
+    /// The work after which no auction continues. Work is counted, because a clock would differ between nodes.
+    private static final long MAX_WORK = 400_000_000;
+
+    /// Smaller rounds stop earlier, so that their time is in proportion.
+    private static final long WORK_PER_INPUT = 20_000;
+
+    /// The first and the smallest step of a bid, as parts of the worth.
+    private static final int FIRST_STEPS = 16;
+
+    private static final int MAX_STEPS = 1024;
+
+    private int[] assignment;
+    private long value;
+    private long bound;
+
+    private Solution(Objective objective) {
+        assignment = objective.admitted;
+        value = objective.value(assignment);
+        bound = objective.bound(objective.newIndex());
+    }
+
+    static Solution of(Objective objective) {
+        Solution solution = byAuction(objective);
+        if (solution.value < solution.bound
+                && objective.order.length <= ExactSearch.MAX_REQUESTS
+                && objective.problem.offers.size() <= ExactSearch.MAX_OFFERS) {
+            var search = new ExactSearch(objective, solution.assignment);
+            boolean complete = search.run();
+            solution.keepIfBetter(objective, search.best().clone());
+            solution.bound = complete ? solution.value : solution.bound;
+        }
+        return solution;
+    }
+
+    /// Repeats the auction with half the step while work is left, and keeps the best assignment and the lowest bound.
+    static Solution byAuction(Objective objective) {
+        var solution = new Solution(objective);
+        long inputs = (long) objective.order.length + objective.problem.offers.size();
+        long workLeft = Math.min(MAX_WORK, WORK_PER_INPUT * inputs);
+        for (int steps = FIRST_STEPS; steps <= MAX_STEPS && !solution.isWithinOnePercent(); steps *= 2) {
+            var bidding = new Bidding(objective, objective.worth / steps);
+            bidding.run(workLeft);
+            solution.keepIfBetter(objective, bidding.assignment);
+            solution.bound = Math.min(solution.bound, objective.bound(bidding.index));
+            workLeft -= bidding.work();
+            // Half the step takes about twice the work.
+            if (workLeft < 2 * bidding.work()) {
+                break;
+            }
+        }
+        return solution;
+    }
+
+    int[] assignment() {
+        return assignment;
+    }
+
+    long value() {
+        return value;
+    }
+
+    long bound() {
+        return bound;
+    }
+
+    private boolean isWithinOnePercent() {
+        return 100 * value >= 99 * bound;
+    }
+
+    private void keepIfBetter(Objective objective, int[] candidate) {
+        objective.improve(candidate);
+        long candidateValue = objective.value(candidate);
+        if (candidateValue > value) {
+            assignment = candidate;
+            value = candidateValue;
+        }
+    }
+}
