@@ -13,7 +13,7 @@ public enum NodeType {
     /// A node with many links that collects and forwards information.
     INFORMATION_HUB(128, 4, 16 << 20, List.of("knowledge")),
     /// A small device with few and slow links.
-    EDGE_SENSOR(4, 2, 256 << 10, List.of("sensing")),
+    EDGE_SENSOR(8, 2, 256 << 10, List.of("sensing")),
     /// A node that stores data.
     BACKUP_VAULT(16, 3, 8 << 20, List.of("storage")),
     /// A node that joins regions. It prefers links to other regions.

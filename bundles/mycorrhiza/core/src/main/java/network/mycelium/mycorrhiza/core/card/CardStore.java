@@ -1,0 +1,127 @@
+package network.mycelium.mycorrhiza.core.card;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.mesh.NodeCard;
+import network.mycelium.support.rate.TokenBuckets;
+
+/// The newest card of each member. Times are milliseconds.
+final class CardStore {
+    static final long MAX_BYTES = 32 << 20;
+    /// How long the card of an unreachable member is stored.
+    static final long RETENTION = 300_000;
+
+    private final PeerId self;
+    private final Map<PeerId, SignedCard> cards = new LinkedHashMap<>();
+    private final Map<PeerId, Long> absentSince = new HashMap<>();
+    /// Members that refused the protocol since their card arrived: they stopped without withdrawing it.
+    private final Set<PeerId> stale = new HashSet<>();
+    /// A member that changes its card too often is not forwarded. A later sync brings its newest card.
+    private final TokenBuckets<PeerId> changes = new TokenBuckets<>(1, 30, TimeUnit.MILLISECONDS, 10_000);
+
+    private Set<PeerId> alive = Set.of();
+    private long bytes;
+
+    CardStore(PeerId self) {
+        this.self = self;
+    }
+
+    void alive(Set<PeerId> members) {
+        alive = members;
+    }
+
+    boolean isAlive(PeerId member) {
+        return member.equals(self) || alive.contains(member);
+    }
+
+    /// The stored version, or 0.
+    long version(PeerId author) {
+        return cards.containsKey(author) ? cards.get(author).version() : 0;
+    }
+
+    /// @return whether the card is new, and within the limits
+    boolean put(SignedCard card, long now) {
+        PeerId author = card.author();
+        long total = bytes
+                + card.size()
+                - (cards.containsKey(author) ? cards.get(author).size() : 0);
+        if (card.version() <= version(author)
+                || (!author.equals(self)
+                        && (total > MAX_BYTES || !changes.of(author, now).tryTake(now)))) {
+            return false;
+        }
+        bytes = total;
+        cards.put(author, card);
+        stale.remove(author);
+        return true;
+    }
+
+    void markStale(PeerId author, boolean isStale) {
+        if (isStale && cards.containsKey(author)) {
+            stale.add(author);
+        } else {
+            stale.remove(author);
+        }
+    }
+
+    /// The card of a member that is on the map.
+    Optional<NodeCard> card(PeerId author) {
+        return Optional.ofNullable(cards.get(author))
+                .filter(_ -> isAlive(author) && !stale.contains(author))
+                .flatMap(SignedCard::card);
+    }
+
+    List<NodeCard> cards() {
+        return cards.keySet().stream().flatMap(author -> card(author).stream()).toList();
+    }
+
+    SignedCard own() {
+        return cards.get(self);
+    }
+
+    private Stream<SignedCard> shared() {
+        return cards.values().stream().filter(card -> isAlive(card.author()));
+    }
+
+    long digest() {
+        return shared().mapToLong(SignedCard::fingerprint).sum();
+    }
+
+    Set<Long> fingerprints() {
+        return shared().map(SignedCard::fingerprint).collect(Collectors.toSet());
+    }
+
+    /// One page of the cards that a peer lacks.
+    List<SignedCard> missing(Set<Long> known) {
+        List<SignedCard> page = new ArrayList<>();
+        int size = 0;
+        for (SignedCard card : shared().toList()) {
+            if (!known.contains(card.fingerprint()) && size + card.size() <= CardCodec.PAGE) {
+                size += card.size();
+                page.add(card);
+            }
+        }
+        return page;
+    }
+
+    void prune(long now) {
+        absentSince.keySet().removeIf(this::isAlive);
+        for (PeerId author : List.copyOf(cards.keySet())) {
+            if (!isAlive(author) && now - absentSince.computeIfAbsent(author, _ -> now) >= RETENTION) {
+                bytes -= cards.remove(author).size();
+                absentSince.remove(author);
+                stale.remove(author);
+            }
+        }
+    }
+}
