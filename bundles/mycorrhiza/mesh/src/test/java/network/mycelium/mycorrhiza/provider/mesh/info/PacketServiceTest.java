@@ -68,7 +68,7 @@ class PacketServiceTest {
     @Test
     void a_discovery_is_stored_by_the_interested_node_only_and_keeps_unknown_keys() throws Exception {
         elm.service.follow("vision");
-        String payload = "{\"pattern_type\": \"edges\", \"confidence\": 0.94, \"implications\": [\"é\"], \"x\": 1e999}";
+        String payload = "{\"pattern_type\": \"edges\", \"confidence\": 0.94, \"implications\": [\"é\"],\"x\":1e999}";
         String id = oak.service.send(Information.of(Information.KNOWLEDGE_DISCOVERY, payload)
                 .to(new Destination.Interest("vision"))
                 .withAcknowledged(true));
