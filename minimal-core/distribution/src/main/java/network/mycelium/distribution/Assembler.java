@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.launcher.home.HomeFormat;
 import network.mycelium.launcher.verify.CoreManifest;
@@ -19,6 +20,10 @@ import network.mycelium.repository.provider.publish.RepositoryPublisher;
 /// themselves. The key is `$MYCELIUM_RELEASE_KEY`, else one made once in
 /// `~/.mycelium/keys`.
 public final class Assembler {
+    /// Not containers or consensus: they must start also on a full disk, where nothing can be extracted.
+    private static final Set<String> PACKED =
+            Set.of("repository.maven", "shell.ssh", "libp2p.mdns", "http", "ipfs", "market", "mesh", "simulate");
+
     private Assembler() {}
 
     /// @param args staged jars, target directory, the `mycelium` script, `jvm.options`, the version, the script
@@ -50,11 +55,8 @@ public final class Assembler {
             bundles = jars.sorted().toList();
         }
         for (Path bundle : bundles) {
-            // Not containers: it must adopt its workloads also on a full disk, where nothing can be extracted.
-            if (bundle.getFileName()
-                    .toString()
-                    .matches("(repository\\.maven|shell\\.ssh|libp2p\\.mdns|http|ipfs)-[0-9].*")) {
-                LibraryPacker.pack(bundle);
+            if (PACKED.contains(bundle.getFileName().toString().replaceFirst("-[0-9].*", ""))) {
+                ClassPacker.pack(bundle);
             }
         }
         Path repository = dist.resolve("repository");

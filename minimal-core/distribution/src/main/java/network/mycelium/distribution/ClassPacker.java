@@ -14,52 +14,52 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// Moves the library classes of a bundle into one embedded jar. They are then compressed together, which saves a third
+/// Moves the classes of a bundle into one embedded jar. They are then compressed together, which saves a third
 /// of their size. The framework extracts that jar when it loads the bundle. The same input gives the same bytes.
-final class LibraryPacker {
+final class ClassPacker {
     private static final String CLASS_PATH = "Bundle-ClassPath";
-    private static final String LIBRARIES = "libraries.jar";
+    private static final String CLASSES = "classes.jar";
     private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
-    private LibraryPacker() {}
+    private ClassPacker() {}
 
     static void pack(Path bundle) throws IOException {
         var packed = new ByteArrayOutputStream();
         try (var jar = new JarFile(bundle.toFile());
                 var out = new ZipOutputStream(packed)) {
-            if (jar.getEntry(LIBRARIES) != null) {
+            if (jar.getEntry(CLASSES) != null) {
                 return;
             }
             var manifest = new Manifest(jar.getManifest());
             Attributes headers = manifest.getMainAttributes();
-            headers.putValue(
-                    CLASS_PATH, Objects.requireNonNullElse(headers.getValue(CLASS_PATH), ".") + "," + LIBRARIES);
+            headers.putValue(CLASS_PATH, Objects.requireNonNullElse(headers.getValue(CLASS_PATH), ".") + "," + CLASSES);
             out.putNextEntry(entry(JarFile.MANIFEST_NAME));
             manifest.write(out);
             List<? extends ZipEntry> entries = jar.stream()
                     .filter(entry -> !entry.getName().equals(JarFile.MANIFEST_NAME))
                     .toList();
-            var libraries = new ByteArrayOutputStream();
-            try (var inner = new ZipOutputStream(libraries)) {
+            var classes = new ByteArrayOutputStream();
+            try (var inner = new ZipOutputStream(classes)) {
                 for (ZipEntry entry : entries) {
                     byte[] content = jar.getInputStream(entry).readAllBytes();
-                    if (isLibraryClass(entry.getName())) {
-                        inner.putNextEntry(uncompressed(entry.getName(), content));
-                        inner.write(content);
+                    if (isClass(entry.getName())) {
+                        byte[] stripped = LocalVariableStripper.strip(content);
+                        inner.putNextEntry(uncompressed(entry.getName(), stripped));
+                        inner.write(stripped);
                     } else {
                         out.putNextEntry(entry(entry.getName()));
                         out.write(content);
                     }
                 }
             }
-            out.putNextEntry(entry(LIBRARIES));
-            libraries.writeTo(out);
+            out.putNextEntry(entry(CLASSES));
+            classes.writeTo(out);
         }
         Files.write(bundle, packed.toByteArray());
     }
 
-    private static boolean isLibraryClass(String name) {
-        return name.endsWith(".class") && !name.startsWith("network/mycelium/") && !name.startsWith("META-INF/");
+    private static boolean isClass(String name) {
+        return name.endsWith(".class") && !name.startsWith("META-INF/");
     }
 
     private static ZipEntry entry(String name) {
