@@ -14,8 +14,16 @@ public interface Reservation extends AutoCloseable {
     /// stay.
     ///
     /// @param amounts as for [Resources#reserve]
-    /// @throws IllegalStateException if it was released
+    /// @throws IllegalStateException if it was released, or is a grant
     void change(Map<Resource, Long> amounts) throws ResourcesException;
+
+    /// Grants it to a member, whose workloads then reserve parts of it through [Grants]. Closing it ends the grant and
+    /// notifies those workloads. A second call with the same arguments does nothing.
+    ///
+    /// @param id the same on every node that serves the request
+    /// @param holder the member's peer ID
+    /// @throws IllegalStateException if it was released, or is another grant or a part of one
+    void grant(String id, String holder);
 
     /// Releases it; a second time does nothing.
     @Override

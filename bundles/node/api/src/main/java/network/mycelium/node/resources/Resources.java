@@ -20,7 +20,7 @@ public interface Resources {
     /// How it stands with each resource.
     Map<Resource, Usage> usage();
 
-    /// What all bundles have reserved, the oldest first.
+    /// What all bundles have reserved, the oldest first. A grant is listed with the amounts that its parts leave.
     List<Reserved> reserved();
 
     /// @param total what may be reserved, as the settings say or was found out

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
@@ -17,7 +18,7 @@ import org.osgi.service.component.annotations.ServiceScope;
 
 /// What one bundle reserves; released with the service object, which goes with the bundle.
 @Component(scope = ServiceScope.BUNDLE)
-public final class BundleResources implements Resources {
+public final class BundleResources implements Resources, Grants {
     private final String bundle;
     private final Ledger ledger;
     private final Set<Ledger.Entry> own = ConcurrentHashMap.newKeySet();
@@ -42,10 +43,24 @@ public final class BundleResources implements Resources {
 
     @Override
     public synchronized Reservation reserve(String purpose, Map<Resource, Long> amounts) throws ResourcesException {
+        requireActive();
+        return own(ledger.reserve(bundle, purpose, amounts));
+    }
+
+    @Override
+    public synchronized Reservation reserveIn(
+            Provided grant, String purpose, Map<Resource, Long> amounts, Runnable onEnd) throws ResourcesException {
+        requireActive();
+        return own(ledger.reserveIn(grant, bundle, purpose, amounts, onEnd));
+    }
+
+    private void requireActive() {
         if (released) {
             throw new IllegalStateException(bundle + " has stopped, so it reserves nothing more.");
         }
-        Ledger.Entry entry = ledger.reserve(bundle, purpose, amounts);
+    }
+
+    private Reservation own(Ledger.Entry entry) {
         own.add(entry);
         return new OwnReservation(entry);
     }
@@ -72,11 +87,21 @@ public final class BundleResources implements Resources {
         }
 
         @Override
+        public synchronized void grant(String id, String holder) {
+            ledger.grant(entry, id, holder);
+        }
+
+        @Override
         public synchronized void close() {
             if (own.remove(entry)) {
                 ledger.release(entry);
             }
         }
+    }
+
+    @Override
+    public List<Provided> provided() {
+        return ledger.provided();
     }
 
     @Override
