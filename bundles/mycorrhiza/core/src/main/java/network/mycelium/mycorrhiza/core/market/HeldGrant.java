@@ -1,0 +1,198 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import java.util.Optional;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.mycorrhiza.market.Grant;
+import network.mycelium.mycorrhiza.market.Job;
+import network.mycelium.mycorrhiza.market.Price;
+
+/// The requester's side of one grant. It confirms, renews and meters the grant, and detects a silent provider.
+final class HeldGrant {
+    /// The interval between renewals, in milliseconds.
+    static final long RENEWAL = 10_000;
+
+    private static final long CONFIRMATION_TIMEOUT = 3_000;
+
+    /// The grant is lost this long after the last acknowledged renewal was sent.
+    private static final long TIMEOUT = 20_000;
+
+    /// How long a provider that has left the live members has to prove that it is reachable.
+    private static final long PROBE_TIMEOUT = 500;
+
+    /// What happens to a grant without a message from its provider.
+    interface Listener {
+        void unreachable(OpenRequest request);
+
+        void elapsed(OpenRequest request);
+    }
+
+    final String id;
+    final PeerId provider;
+    final long duration;
+
+    private final NodeContext node;
+    private final ReceiptSigner signer;
+    private final OpenRequest open;
+    private final Wire.Reserved reserved;
+    private final Listener listener;
+    private final Timers.Timer timer;
+    private final long confirmedAt;
+    private boolean active;
+    private long since;
+    private long meteredUntil;
+    private long heardAt;
+    private long lostAt;
+    private int number;
+    private boolean pending = true;
+    private long firstSent;
+
+    HeldGrant(
+            NodeContext node,
+            ReceiptSigner signer,
+            OpenRequest open,
+            PeerId provider,
+            Wire.Reserved reserved,
+            Listener listener) {
+        this.node = node;
+        this.signer = signer;
+        this.open = open;
+        this.provider = provider;
+        this.reserved = reserved;
+        this.listener = listener;
+        this.id = reserved.getAssignment().getGrant();
+        this.duration = open.remaining();
+        this.timer = node.timers.timer(this::onTimer);
+        this.confirmedAt = node.now();
+        this.meteredUntil = confirmedAt;
+        this.firstSent = confirmedAt;
+        this.heardAt = confirmedAt;
+        this.lostAt = confirmedAt + CONFIRMATION_TIMEOUT;
+    }
+
+    boolean isActive() {
+        return active;
+    }
+
+    /// How long the grant is known to have lasted.
+    long provenMillis() {
+        return active ? Math.min(duration, heardAt - since) : 0;
+    }
+
+    long millisSinceConfirmation() {
+        return node.now() - confirmedAt;
+    }
+
+    /// Whether this node was awake since it last heard from the provider.
+    boolean wasWatching() {
+        return !node.timers.suspendedSince(heardAt);
+    }
+
+    void send() {
+        Wire.Renew.Builder renew =
+                Wire.Renew.newBuilder().setGrant(id).setRequest(open.id).setNumber(number);
+        if (number == 0) {
+            renew.setDuration(duration).setJobInput(open.job.map(Job::input).orElse(""));
+        }
+        node.send(provider, NodeContext.message().setRenew(renew));
+        wakeAt(node.now() + NodeContext.RETRY);
+    }
+
+    /// @return whether the message acknowledged the pending confirmation or renewal
+    boolean acknowledge(int acknowledged) {
+        if (!pending || acknowledged != number) {
+            return false;
+        }
+        pending = false;
+        heardAt = node.now();
+        lostAt = firstSent + TIMEOUT;
+        wakeAt(firstSent + RENEWAL);
+        return true;
+    }
+
+    void activate() {
+        active = true;
+        since = node.now();
+        publish(view(Grant.State.ACTIVE, ""));
+        wakeAt(firstSent + RENEWAL);
+    }
+
+    void probe() {
+        lostAt = Math.min(lostAt, node.now() + PROBE_TIMEOUT);
+        renew();
+    }
+
+    /// Stops the timer, signs for the remaining use, and returns the final view of an active grant.
+    Optional<Grant> close(Grant.State state, String reason) {
+        timer.cancel();
+        if (!active) {
+            return Optional.empty();
+        }
+        meter();
+        Grant last = view(state, reason);
+        publish(last);
+        return Optional.of(last);
+    }
+
+    /// Limits the metered time to what the provider served.
+    void servedOnly(long millis) {
+        lostAt = Math.min(lostAt, confirmedAt + millis);
+    }
+
+    Grant view(Grant.State state, String reason) {
+        long until = state == Grant.State.ACTIVE ? since + duration : Math.min(since + duration, node.now());
+        return new Grant(
+                id,
+                open.id,
+                node.self,
+                provider,
+                open.request.amounts(),
+                new Price(reserved.getPrice()),
+                state,
+                node.timers.instant(since),
+                node.timers.instant(until),
+                reason);
+    }
+
+    private void publish(Grant grant) {
+        boolean firstChoice = open.attempt == 1 && !reserved.getAssignment().getRetry();
+        node.ports.events().grantChanged(new GrantEvent(grant, GrantEvent.Side.REQUESTER, open.job, firstChoice));
+    }
+
+    private void onTimer() {
+        if (node.now() >= endsAt() && endsAt() <= lostAt) {
+            listener.elapsed(open);
+        } else if (node.now() >= lostAt) {
+            listener.unreachable(open);
+        } else {
+            renew();
+        }
+    }
+
+    private void renew() {
+        if (!pending) {
+            pending = true;
+            number++;
+            firstSent = node.now();
+            meter();
+        }
+        send();
+    }
+
+    /// The provider reports the end of a job, so only a grant without one ends by this node's clock.
+    private long endsAt() {
+        return active && open.job.isEmpty() ? since + duration : Long.MAX_VALUE;
+    }
+
+    private void wakeAt(long time) {
+        timer.at(Math.min(time, Math.min(lostAt, endsAt())));
+    }
+
+    private void meter() {
+        long until = Math.min(Math.min(node.now(), lostAt), confirmedAt + duration);
+        if (until > meteredUntil) {
+            signer.used(provider, open.request.amounts(), until - meteredUntil);
+            meteredUntil = until;
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import network.mycelium.libp2p.PeerId;
+
+/// A live member that runs the market.
+///
+/// @param name for explanations
+/// @param group members with the same value share one fair share; usually the member itself
+public record MarketMember(PeerId peer, String name, PeerId group) {
+    /// A member with a fair share of its own.
+    public static MarketMember of(PeerId peer, String name) {
+        return new MarketMember(peer, name, peer);
+    }
+}

@@ -1,0 +1,104 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.support.rate.TokenBucket;
+import network.mycelium.support.rate.TokenBuckets;
+
+/// What the roles of one node share: ports, time, members and the way to send a message.
+final class NodeContext {
+    /// How many members at the head of the broker order may act as brokers.
+    static final int BROKERS = 3;
+
+    /// The interval at which an unacknowledged message is sent again, in milliseconds.
+    static final long RETRY = 1_000;
+
+    final MarketPorts ports;
+    final Timers timers;
+    final PeerId self;
+
+    private final Queue<Wire.MarketMessage> loopback = new ArrayDeque<>();
+    private final Timers.Timer delivery;
+    private final TokenBuckets<PeerId> verifications = new TokenBuckets<>(100, 5_000, TimeUnit.MILLISECONDS, 10_000);
+    private Map<PeerId, MarketMember> members = Map.of();
+    private List<PeerId> brokers = List.of();
+
+    /// @param local handles the messages that this node sends to itself
+    NodeContext(MarketPorts ports, Consumer<Wire.MarketMessage> local) {
+        this.ports = ports;
+        this.timers = new Timers(ports.clock());
+        this.self = ports.envelopes().self();
+        this.delivery = timers.timer(() -> {
+            while (!loopback.isEmpty()) {
+                local.accept(loopback.remove());
+            }
+        });
+    }
+
+    static Wire.MarketMessage.Builder message() {
+        return Wire.MarketMessage.newBuilder();
+    }
+
+    void send(PeerId to, Wire.MarketMessage.Builder message) {
+        if (to.equals(self)) {
+            loopback.add(message.build());
+            delivery.soon();
+        } else {
+            ports.transport().send(to, message.build().toByteArray());
+        }
+    }
+
+    long now() {
+        return timers.now();
+    }
+
+    void setMembers(List<MarketMember> inBrokerOrder) {
+        members = new LinkedHashMap<>();
+        inBrokerOrder.forEach(member -> members.put(member.peer(), member));
+        brokers = members.keySet().stream().limit(BROKERS).toList();
+    }
+
+    Map<PeerId, MarketMember> members() {
+        return members;
+    }
+
+    boolean isMember(PeerId peer) {
+        return members.containsKey(peer);
+    }
+
+    /// The broker, followed by the members that a requester tries if the broker ignores it.
+    List<PeerId> brokers() {
+        return brokers;
+    }
+
+    boolean isFirstBroker(PeerId peer) {
+        return brokers.indexOf(peer) == 0;
+    }
+
+    String name(PeerId peer) {
+        return isMember(peer) ? members.get(peer).name() : peer.brief();
+    }
+
+    /// Limits the signature checks that one member can cause. The member repeats a message that was dropped.
+    boolean mayVerify(PeerId sender, int signatures) {
+        TokenBucket bucket = verifications.of(sender, now());
+        if (bucket.delay(signatures, now()) > 0) {
+            return false;
+        }
+        bucket.take(signatures, now());
+        return true;
+    }
+
+    void report(PeerId member, Misconduct kind, String detail) {
+        if (!member.equals(self)) {
+            ports.events().misconduct(member, kind, detail);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.rate.Backoff;
+
+/// Members that are avoided for a time, which doubles with each further failure.
+final class Penalties {
+    private static final int MAX_MEMBERS = 1000;
+
+    private record Penalty(Duration length, long until) {}
+
+    private final Timers timers;
+    private final Backoff backoff;
+    private final Runnable changed;
+    private final Timers.Timer expiry;
+    private final SequencedMap<PeerId, Penalty> penalties = new LinkedHashMap<>();
+
+    /// @param changed called when [#active] changes
+    Penalties(Timers timers, Backoff backoff, Runnable changed) {
+        this.timers = timers;
+        this.backoff = backoff;
+        this.changed = changed;
+        this.expiry = timers.timer(this::update);
+    }
+
+    /// Failures during a penalty have the same cause, so they count once.
+    void add(PeerId member) {
+        if (contains(member)) {
+            return;
+        }
+        Penalty last = penalties.get(member);
+        boolean repeated =
+                last != null && timers.now() - last.until() < backoff.max().toMillis();
+        Duration length = backoff.next(repeated ? last.length() : Duration.ZERO);
+        penalties.putLast(member, new Penalty(length, timers.now() + length.toMillis()));
+        if (penalties.size() > MAX_MEMBERS) {
+            penalties.pollFirstEntry();
+        }
+        update();
+    }
+
+    boolean contains(PeerId member) {
+        Penalty penalty = penalties.get(member);
+        return penalty != null && penalty.until() > timers.now();
+    }
+
+    List<PeerId> active() {
+        return penalties.isEmpty()
+                ? List.of()
+                : penalties.keySet().stream().filter(this::contains).toList();
+    }
+
+    void clear() {
+        penalties.clear();
+        expiry.cancel();
+    }
+
+    private void update() {
+        penalties.values().stream()
+                .mapToLong(Penalty::until)
+                .filter(until -> until > timers.now())
+                .min()
+                .ifPresent(expiry::at);
+        changed.run();
+    }
+}

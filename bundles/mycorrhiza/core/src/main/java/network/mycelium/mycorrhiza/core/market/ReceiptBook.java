@@ -1,0 +1,46 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.support.protobuf.StrictParser;
+
+/// The latest receipts that this node signed together with another member. They survive a restart.
+final class ReceiptBook {
+    static final String PREFIX = "receipt/";
+
+    private static final StrictParser<Wire.SignedReceipt> STORED =
+            new StrictParser<>(Wire.SignedReceipt.getDescriptor(), Wire.SignedReceipt.parser());
+
+    private final MarketPorts.Store store;
+    private final Map<Receipt.Pair, Receipt> receipts = new LinkedHashMap<>();
+
+    ReceiptBook(MarketPorts.Store store) {
+        this.store = store;
+    }
+
+    void restore(byte[] stored) {
+        Receipt receipt = Receipt.read(STORED.parse(stored));
+        receipts.put(receipt.pair(), receipt);
+    }
+
+    Receipt latest(Receipt.Pair pair) {
+        Receipt receipt = receipts.get(pair);
+        return receipt == null ? Receipt.none(pair) : receipt;
+    }
+
+    Set<Receipt.Pair> pairs() {
+        return receipts.keySet();
+    }
+
+    void add(Receipt receipt) {
+        Receipt.Pair pair = receipt.pair();
+        if (receipt.supersedes(latest(pair))) {
+            receipts.put(pair, receipt);
+            store.put(
+                    PREFIX + pair.provider() + "/" + pair.requester(),
+                    receipt.signed().toByteArray());
+        }
+    }
+}

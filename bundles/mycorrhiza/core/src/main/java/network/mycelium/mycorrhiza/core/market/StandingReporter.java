@@ -1,0 +1,132 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.auction.Auction;
+import network.mycelium.mycorrhiza.core.auction.Explanation;
+import network.mycelium.mycorrhiza.core.auction.Offer;
+import network.mycelium.mycorrhiza.core.auction.RoundInput;
+import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
+import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.mycorrhiza.market.ResourceRequest;
+
+/// Tells requesters their places in line and why they wait, and refuses requests that no member could ever serve.
+final class StandingReporter {
+    /// Changes are pushed for the oldest requests of each member. Its polls refresh the others.
+    private static final int PUSHED = 16;
+
+    private final NodeContext node;
+    private final OfferBook book;
+    private final List<KnownOffer> offers;
+    private final List<Offer> roundOffers;
+    private final Function<QueuedRequest, WaitingRequest> waiting;
+    private final Map<String, Integer> places;
+    private final boolean heardAll;
+    private final Map<Question, Explanation> explanations = new HashMap<>();
+
+    /// What an explanation depends on. A flood consists of equal requests.
+    private record Question(ResourceRequest request, String jobKind, Set<PeerId> refusedBy) {}
+
+    /// A reporter serves one pass over the queue.
+    ///
+    /// @param roundOffers the offers of the book, in its order
+    StandingReporter(
+            NodeContext node,
+            OfferBook book,
+            List<Offer> roundOffers,
+            Function<QueuedRequest, WaitingRequest> waiting,
+            Map<String, Integer> places) {
+        this.node = node;
+        this.book = book;
+        this.offers = book.offers();
+        this.roundOffers = roundOffers;
+        this.waiting = waiting;
+        this.places = places;
+        this.heardAll = book.heardAll();
+    }
+
+    /// @param changes whether to report changes too, and not only what the member expects
+    void report(RequestQueue.MemberQueue queue, boolean changes) {
+        Wire.Standing.Builder standing = Wire.Standing.newBuilder();
+        int index = 0;
+        for (QueuedRequest request : queue.requests.values()) {
+            boolean undecided = heardAll && request.admission == Wire.Admission.ADMISSION_PENDING;
+            if (request.reported == null || undecided || (changes && index < PUSHED)) {
+                Wire.Place place = place(request);
+                if (!place.equals(request.reported)) {
+                    request.reported = place;
+                    standing.addPlaces(place);
+                }
+            }
+            index++;
+        }
+        if (standing.getPlacesCount() > 0) {
+            node.send(queue.member, NodeContext.message().setStanding(standing));
+        }
+    }
+
+    private Wire.Place place(QueuedRequest request) {
+        if (heardAll && request.admission == Wire.Admission.ADMISSION_PENDING) {
+            request.admission = !request.matchedBefore && isImpossible(request)
+                    ? Wire.Admission.ADMISSION_REFUSED
+                    : Wire.Admission.ADMISSION_ADMITTED;
+        }
+        return Wire.Place.newBuilder()
+                .setId(request.id)
+                .setAttempt(request.attempt)
+                .setPlace(request.isInLine() ? places.getOrDefault(request.key, 0) : 0)
+                .setReason(WireValues.reason(reason(request)))
+                .setAdmission(request.admission)
+                .build();
+    }
+
+    private boolean isImpossible(QueuedRequest request) {
+        if (!explain(request).impossible()) {
+            return false;
+        }
+        List<Offer> departed = book.departed().stream()
+                .filter(offer -> offer.runs(request.jobKind))
+                .map(offer -> Offer.of(offer.signed().provider(), offer.signed().terms()))
+                .toList();
+        return departed.isEmpty() || why(waiting.apply(request), departed).impossible();
+    }
+
+    private String reason(QueuedRequest request) {
+        if (request.assignee != null) {
+            return "Waiting for " + node.name(request.assignee) + " to reserve the capacity.";
+        }
+        if (offers.isEmpty()) {
+            return heardAll ? "No member shares capacity." : "The broker is collecting the offers.";
+        }
+        if (offers.stream().noneMatch(offer -> offer.runs(request.jobKind))) {
+            return "No member that shares capacity runs jobs of the kind " + request.jobKind + ".";
+        }
+        String text = explain(request).text(node::name);
+        if (request.admission == Wire.Admission.ADMISSION_REFUSED) {
+            return "No member could ever serve it. " + text;
+        }
+        return request.refusals.active().isEmpty() ? text : text + " " + request.lastRefusal;
+    }
+
+    private Explanation explain(QueuedRequest request) {
+        WaitingRequest asked = waiting.apply(request);
+        return explanations.computeIfAbsent(
+                new Question(request.request, request.jobKind, asked.refusedBy()),
+                _ -> why(
+                        asked,
+                        IntStream.range(0, offers.size())
+                                .filter(i -> offers.get(i).runs(request.jobKind))
+                                .mapToObj(roundOffers::get)
+                                .toList()));
+    }
+
+    private Explanation why(WaitingRequest request, List<Offer> among) {
+        return Auction.why(
+                new RoundInput(node.timers.instant(), among, List.of(request), Map.of(), Map.of()), request.id());
+    }
+}

@@ -1,0 +1,101 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.fairness.Consumption;
+import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.market.wire.Wire;
+
+/// The latest receipt of each pair of members, from which a broker computes fair shares.
+final class UsageLedger {
+    /// A member can invent partners, so the pairs that it adds are limited.
+    private static final int MAX_PAIRS_OF_MEMBER = 2 * WireValues.MAX_LIST;
+
+    private final NodeContext node;
+    private final Map<PeerId, Map<Receipt.Pair, Receipt>> byMember = new HashMap<>();
+    private final Map<PeerId, MemberUsage> sums = new HashMap<>();
+
+    UsageLedger(NodeContext node) {
+        this.node = node;
+    }
+
+    /// @return false if the sender has exceeded its rate, so that the receipt was dropped
+    boolean merge(PeerId sender, Wire.SignedReceipt signed) {
+        Receipt receipt = Receipt.read(signed);
+        Receipt.Pair pair = receipt.pair();
+        WireValues.require(pair.includes(sender), "The receipt is for other members.");
+        Receipt known = receiptsOf(sender).get(pair);
+        if (known == null ? receiptsOf(sender).size() >= MAX_PAIRS_OF_MEMBER : !receipt.supersedes(known)) {
+            return true;
+        }
+        if (!node.mayVerify(sender, 2)) {
+            return false;
+        }
+        receipt.verifyBoth(node.ports.envelopes());
+        for (PeerId member : List.of(pair.provider(), pair.requester())) {
+            byMember.computeIfAbsent(member, _ -> new LinkedHashMap<>()).put(pair, receipt);
+            sums.remove(member);
+        }
+        return true;
+    }
+
+    /// The recent use of the live members that have any.
+    Map<PeerId, MemberUsage> usage() {
+        Map<PeerId, MemberUsage> usage = new LinkedHashMap<>();
+        for (PeerId member : node.members().keySet()) {
+            if (byMember.containsKey(member)) {
+                usage.put(member, sums.computeIfAbsent(member, this::sum));
+            }
+        }
+        return usage;
+    }
+
+    List<network.mycelium.mycorrhiza.market.MemberUsage> view() {
+        Instant now = node.timers.instant();
+        Map<PeerId, MemberUsage> usage = usage();
+        Consumption total =
+                usage.values().stream().map(one -> one.at(now).used()).reduce(Consumption.NONE, Consumption::plus);
+        return usage.keySet().stream()
+                .map(member -> new network.mycelium.mycorrhiza.market.MemberUsage(
+                        member,
+                        granted(member, pair -> isGift(member, pair)),
+                        granted(member, pair -> pair.requester().equals(member)),
+                        usage.get(member).at(now).used().dominantShareOf(total)))
+                .toList();
+    }
+
+    private Duration granted(PeerId member, Predicate<Receipt.Pair> counts) {
+        return Duration.ofMillis(receiptsOf(member).values().stream()
+                .filter(receipt -> counts.test(receipt.pair()))
+                .mapToLong(Receipt::granted)
+                .reduce(0, (sum, millis) -> Math.min(WireValues.MAX_MILLIS, sum + millis)));
+    }
+
+    private MemberUsage sum(PeerId member) {
+        Instant now = node.timers.instant();
+        Consumption used = Consumption.NONE;
+        Consumption given = Consumption.NONE;
+        for (Receipt receipt : receiptsOf(member).values()) {
+            if (isGift(member, receipt.pair())) {
+                given = given.plus(receipt.recentAt(now));
+            } else {
+                used = used.plus(receipt.recentAt(now));
+            }
+        }
+        return new MemberUsage(used, given, now);
+    }
+
+    private static boolean isGift(PeerId member, Receipt.Pair pair) {
+        return !pair.requester().equals(member);
+    }
+
+    private Map<Receipt.Pair, Receipt> receiptsOf(PeerId member) {
+        return byMember.getOrDefault(member, Map.of());
+    }
+}

@@ -1,0 +1,262 @@
+package network.mycelium.mycorrhiza.core.market;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.fairness.Consumption;
+import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.mycorrhiza.market.Amounts;
+import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.mycorrhiza.market.ResourceRequest;
+import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class InvalidMessageTest {
+    private static final Consumption HOUR = Consumption.of(Amounts.of(1, 0), Duration.ofHours(1));
+
+    private static Wire.MarketMessage.Builder announce(Wire.OfferState.Builder offer) {
+        return NodeContext.message()
+                .setAnnounce(Wire.Announce.newBuilder().setSequence(1).setOffer(offer));
+    }
+
+    private static Wire.OfferState.Builder offer(ByteString envelope) {
+        return Wire.OfferState.newBuilder().setSignedTerms(envelope);
+    }
+
+    @Test
+    void forged_and_overbooked_offers_are_refused() {
+        MarketScenario.empty(s -> {
+            ByteString own = SignedTerms.sign(SimulatedMarket.offer(4, 1), s.user().envelopes)
+                    .envelope();
+            ByteString foreign = SignedTerms.sign(SimulatedMarket.offer(4, 1), s.cheap().envelopes)
+                    .envelope();
+            s.broker().receive(s.user().peer, announce(offer(foreign)));
+            s.broker().receive(s.user().peer, announce(offer(own.concat(ByteString.copyFromUtf8("x")))));
+            s.broker().receive(s.user().peer, announce(offer(own).setInUse(WireValues.write(Amounts.of(5, 0)))));
+            assertThat(s.broker().view().offers()).isEmpty();
+            assertThat(s.broker().reports).hasSize(3).allMatch(report -> report.kind() == Misconduct.INVALID_MESSAGE);
+        });
+    }
+
+    @Test
+    void a_receipt_counts_only_with_both_signatures_and_the_highest_sequence_wins() {
+        MarketScenario.empty(s -> {
+            Receipt none = Receipt.none(new Receipt.Pair(s.cheap().peer, s.user().peer));
+            Consumer<Receipt> publish = receipt -> s.broker()
+                    .receive(
+                            s.cheap().peer,
+                            NodeContext.message()
+                                    .setAnnounce(Wire.Announce.newBuilder().addReceipts(receipt.signed())));
+            Receipt first = none.next(HOUR, 3_600_000, s.user().now(), s.user().envelopes);
+            publish.accept(first);
+            publish.accept(
+                    none.next(HOUR, 1, s.user().now(), s.cheap().envelopes).countersigned(s.cheap().envelopes));
+            assertThat(s.broker().reports).hasSize(2);
+            assertThat(s.broker().view().usage()).isEmpty();
+
+            Receipt second = first.next(HOUR, 3_600_000, s.user().now(), s.user().envelopes);
+            publish.accept(second.countersigned(s.cheap().envelopes));
+            publish.accept(first.countersigned(s.cheap().envelopes));
+            assertThat(s.usedSeconds(s.broker())).isEqualTo(7200);
+        });
+    }
+
+    @Test
+    void a_requester_cannot_lower_its_totals() {
+        MarketScenario.shared(s -> {
+            s.granted(20);
+            s.run(22);
+            var forgetful = new Receipt(
+                    new Receipt.Pair(s.cheap().peer, s.user().peer),
+                    100,
+                    0,
+                    Consumption.NONE,
+                    Consumption.NONE,
+                    Instant.EPOCH,
+                    Wire.SignedReceipt.getDefaultInstance());
+            Receipt lower = forgetful.next(Consumption.NONE, 1, s.user().now(), s.user().envelopes);
+            s.cheap().receive(s.user().peer, NodeContext.message().setReceipt(lower.signed()));
+            s.run(1);
+            assertThat(s.cheap().reports)
+                    .containsExactly(new SimulatedNode.Report(s.user().peer, Misconduct.INVALID_MESSAGE));
+            assertThat(s.usedSeconds(s.broker())).isCloseTo(20, within(0.1));
+        });
+    }
+
+    @Test
+    void other_members_cannot_assign_release_or_end_a_grant() {
+        MarketScenario.shared(s -> {
+            String id = s.granted(60);
+            String grant = s.cheap().core.grants().getFirst().id();
+            s.cheap()
+                    .receive(
+                            s.dear().peer,
+                            NodeContext.message()
+                                    .setRelease(Wire.Release.newBuilder().setGrant(grant)));
+            s.user()
+                    .receive(
+                            s.dear().peer,
+                            NodeContext.message()
+                                    .setEnded(Wire.Ended.newBuilder()
+                                            .setGrant(grant)
+                                            .setRequest(id)));
+            s.dear()
+                    .receive(
+                            s.user().peer,
+                            NodeContext.message()
+                                    .setAssign(Wire.Assign.newBuilder()
+                                            .addAssignments(Wire.Assignment.newBuilder()
+                                                    .setGrant("g-1")
+                                                    .setRequest(id)
+                                                    .setDuration(1000)
+                                                    .setRequester(WireValues.write(s.user().peer))
+                                                    .setAmounts(WireValues.write(Amounts.of(1, 0))))));
+            assertThat(s.dear().reservations).isEmpty();
+            s.run(1);
+            assertThat(s.user().events).hasSize(1);
+            assertThat(s.cheap().reservations).containsOnlyKeys(grant);
+        });
+    }
+
+    @Test
+    void a_requester_declines_a_reservation_above_its_price_limit() {
+        MarketScenario.shared(s -> {
+            s.cheap().outgoing = message -> message.hasReserved()
+                    ? message.toBuilder()
+                            .setReserved(message.getReserved().toBuilder().setPrice(9000))
+                            .build()
+                    : message;
+            s.awaitGrant(0.2, s.user().request(SimulatedMarket.cpus(4, 60).withMaxPrice(Price.of(3))), s.dear());
+            assertThat(s.cheap().events).isEmpty();
+            assertThat(s.cheap().reservations).isEmpty();
+        });
+    }
+
+    @Test
+    void a_falsified_round_fails_its_check() throws Exception {
+        var market = new SimulatedMarket(1, 2);
+        market.node(0).share(SimulatedMarket.offer(4, 1));
+        market.node(1).request(SimulatedMarket.cpus(1, 60));
+        market.run(1);
+        Envelopes envelopes = market.node(1).envelopes;
+        Wire.RoundRecord round = Wire.RoundRecord.parseFrom(
+                market.node(0).core.rounds().getLast().toBytes());
+        for (Wire.RoundRecord.Builder changed : List.of(
+                round.toBuilder().clearMatches(),
+                round.toBuilder().clearRequests(),
+                round.toBuilder().setBound(1))) {
+            assertThat(PublishedRound.parse(changed.build().toByteArray(), envelopes)
+                            .check())
+                    .isNotEmpty();
+        }
+        Wire.RoundRecord.Builder forged = round.toBuilder();
+        forged.getOffersBuilder(0).getStateBuilder().setSignedTerms(ByteString.copyFrom(new byte[40]));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> PublishedRound.parse(forged.build().toByteArray(), envelopes));
+    }
+
+    @Test
+    void queues_and_messages_have_limits() {
+        var market = new SimulatedMarket(1, 2);
+        SimulatedNode broker = market.node(0);
+        SimulatedNode user = market.node(1);
+        ResourceRequest request = SimulatedMarket.cpus(1, 60);
+        IntStream.range(0, MarketNode.MAX_OPEN).forEach(_ -> user.request(request));
+        assertThatThrownBy(() -> user.core.request(request, Optional.empty())).hasMessageContaining("1,000 open");
+        market.run(1);
+        Wire.Ask extra = Wire.Ask.newBuilder()
+                .setId("r-extra")
+                .setNeed(WireValues.write(request, user.now()))
+                .build();
+        broker.receive(
+                user.peer,
+                NodeContext.message().setDemand(Wire.Demand.newBuilder().addAsks(extra)));
+        assertThat(broker.view().queue()).hasSize(MarketNode.MAX_OPEN);
+
+        broker.receive(
+                user.peer,
+                NodeContext.message().setDemand(Wire.Demand.newBuilder().addAllAsks(Collections.nCopies(1001, extra))));
+        broker.core.receive(user.peer, new byte[MarketNode.MAX_MESSAGE_BYTES + 1]);
+        broker.core.receive(user.peer, new byte[] {0x12, 0x7f});
+        assertThat(broker.reports).hasSize(3);
+    }
+
+    @Test
+    void large_requests_are_limited_in_bytes_and_sent_in_batches() {
+        var market = new SimulatedMarket(1, 2);
+        Set<PeerId> many = IntStream.range(0, 1000)
+                .mapToObj(i ->
+                        PeerId.ofPublicKey(ByteBuffer.allocate(36).putInt(i).array()))
+                .collect(Collectors.toSet());
+        ResourceRequest large = SimulatedMarket.cpus(1, 60).withDistrusted(many);
+        IntStream.range(0, 52).forEach(_ -> market.node(1).request(large));
+        assertThatThrownBy(() -> market.node(1).core.request(large, Optional.empty()))
+                .hasMessageContaining("2 MiB");
+        market.run(0.5);
+        assertThat(market.node(0).view().queue()).hasSize(52);
+    }
+
+    @Test
+    @Tag("slow")
+    void damaged_messages_of_one_member_never_stop_the_others() {
+        Seeds.each(20, seed -> {
+            var market = new SimulatedMarket(seed, 4);
+            Random random = market.simulation.random();
+            SimulatedNode faulty = market.node(random.nextInt(3));
+            faulty.outgoing = message -> random.nextBoolean() ? message : (Wire.MarketMessage) damage(message, random);
+            market.nodes.forEach(node -> node.share(SimulatedMarket.offer(2, 1)));
+            for (int i = 0; i < 100; i++) {
+                SimulatedNode user = market.node(random.nextInt(4));
+                user.request(SimulatedMarket.cpus(1, 1 + random.nextInt(12))
+                        .withDeadline(user.now().plusSeconds(30)));
+                market.run(1);
+            }
+            faulty.machine.crash();
+            market.run(200);
+            assertThat(market.nodes.stream().flatMap(node -> node.reports.stream()))
+                    .contains(new SimulatedNode.Report(faulty.peer, Misconduct.INVALID_MESSAGE));
+            assertThat(market.node(3).core.status().activeRequests()).isZero();
+            assertThat(market.nodes).allMatch(node -> node.reservations.isEmpty());
+        });
+    }
+
+    /// Sets one field, at any depth, to an extreme value.
+    private static Message damage(Message message, Random random) {
+        var fields = List.copyOf(message.getAllFields().keySet());
+        if (fields.isEmpty()) {
+            return message;
+        }
+        var field = fields.get(random.nextInt(fields.size()));
+        Object old = field.isRepeated() ? message.getRepeatedField(field, 0) : message.getField(field);
+        Object value = switch (old) {
+            case Message inner -> damage(inner, random);
+            case Long _ ->
+                List.of(0L, -1L, Long.MAX_VALUE, Long.MIN_VALUE, 1L << 47).get(random.nextInt(5));
+            case Integer _ -> List.of(0, -1, Integer.MAX_VALUE).get(random.nextInt(3));
+            case String _ -> List.of("", "\u001b[2J", "x".repeat(5000)).get(random.nextInt(3));
+            case ByteString bytes -> bytes.substring(random.nextInt(bytes.size() + 1));
+            default -> old;
+        };
+        Message.Builder builder = message.toBuilder();
+        return (field.isRepeated() ? builder.setRepeatedField(field, 0, value) : builder.setField(field, value))
+                .build();
+    }
+}
