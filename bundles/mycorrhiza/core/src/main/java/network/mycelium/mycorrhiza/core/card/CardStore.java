@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.graph.MeshGraph;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
+import network.mycelium.mycorrhiza.mesh.NodeCard.Link;
 import network.mycelium.support.rate.TokenBuckets;
 
 /// The newest card of each member. Times are milliseconds.
@@ -81,8 +83,23 @@ final class CardStore {
                 .flatMap(SignedCard::card);
     }
 
-    List<NodeCard> cards() {
-        return cards.keySet().stream().flatMap(author -> card(author).stream()).toList();
+    /// The map. A neighbour confirmed its link to this node directly, so that link counts before its card lists it.
+    MeshGraph graph(NodeCard own) {
+        Map<PeerId, NodeCard> all = new HashMap<>();
+        cards.keySet().forEach(author -> card(author).ifPresent(card -> all.put(author, card)));
+        all.put(self, own);
+        own.links().forEach(link -> all.computeIfPresent(link.peer(), (_, card) -> withLinkBack(card, link)));
+        return MeshGraph.of(all.values());
+    }
+
+    private NodeCard withLinkBack(NodeCard card, Link link) {
+        if (card.link(self).isPresent()) {
+            return card;
+        }
+        List<Link> all = new ArrayList<>(card.links());
+        all.removeIf(one -> !isAlive(one.peer()));
+        all.add(new Link(self, link.roundTrip(), link.bandwidth(), link.utilization(), link.delivery(), link.strength()));
+        return all.size() > card.maxConnections() ? card : card.withLinks(all);
     }
 
     SignedCard own() {

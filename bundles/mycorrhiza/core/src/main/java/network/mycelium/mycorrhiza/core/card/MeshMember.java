@@ -108,29 +108,11 @@ public final class MeshMember {
         return store.version(author);
     }
 
-    /// The map. A neighbour confirmed its link to this node directly, so that link counts before its card lists it.
     public MeshGraph graph() {
         if (graph == null) {
-            Map<PeerId, NodeCard> cards = new HashMap<>();
-            store.cards().forEach(card -> cards.put(card.node(), card));
-            cards.put(self, card());
-            for (Link link : cards.get(self).links()) {
-                cards.computeIfPresent(link.peer(), (_, card) -> withLinkBack(card, link));
-            }
-            graph = MeshGraph.of(cards.values());
+            graph = store.graph(card());
         }
         return graph;
-    }
-
-    private NodeCard withLinkBack(NodeCard card, Link link) {
-        if (card.link(self).isPresent()) {
-            return card;
-        }
-        List<Link> all = new ArrayList<>(card.links());
-        all.removeIf(one -> !store.isAlive(one.peer()));
-        all.add(new Link(
-                self, link.roundTrip(), link.bandwidth(), link.utilization(), link.delivery(), link.strength()));
-        return all.size() > card.maxConnections() ? card : card.withLinks(all);
     }
 
     /// Applies an operator's change, and publishes the card at once if it differs.

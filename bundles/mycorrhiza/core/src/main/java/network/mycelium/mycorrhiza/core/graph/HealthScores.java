@@ -137,7 +137,7 @@ public final class HealthScores {
                 int node = highest(one -> -trust[one]);
                 yield new Finding(
                         "the trust in %s is %d %%".formatted(name(node), percent(trust[node])),
-                        "Read the evidence with `trust show`, and repair or exclude that member.");
+                        "Read the evidence with `trust why`, and repair or exclude that member.");
             }
             case INFORMATION_FLOW_RATE -> {
                 Edge worst = Collections.min(links, Comparator.comparingDouble(Edge::delivery));
