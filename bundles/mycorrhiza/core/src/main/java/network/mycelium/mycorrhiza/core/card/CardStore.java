@@ -98,7 +98,8 @@ final class CardStore {
         }
         List<Link> all = new ArrayList<>(card.links());
         all.removeIf(one -> !isAlive(one.peer()));
-        all.add(new Link(self, link.roundTrip(), link.bandwidth(), link.utilization(), link.delivery(), link.strength()));
+        all.add(new Link(
+                self, link.roundTrip(), link.bandwidth(), link.utilization(), link.delivery(), link.strength()));
         return all.size() > card.maxConnections() ? card : card.withLinks(all);
     }
 

@@ -4,10 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,7 +17,6 @@ import network.mycelium.mycorrhiza.core.card.MeshNetwork.Reach;
 import network.mycelium.mycorrhiza.core.graph.Attachment;
 import network.mycelium.mycorrhiza.core.graph.MeshGraph;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
-import network.mycelium.mycorrhiza.mesh.NodeCard.Link;
 import network.mycelium.support.rate.Backoff;
 
 /// The state machine of one member: it publishes the card, stores those of the others, and opens and heals links.

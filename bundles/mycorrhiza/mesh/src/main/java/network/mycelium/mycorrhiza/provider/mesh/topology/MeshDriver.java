@@ -54,12 +54,18 @@ final class MeshDriver implements MeshNetwork, ConnectionListener {
     private List<AutoCloseable> registrations = List.of();
     private volatile boolean closed;
 
-    MeshDriver(Host host, Envelopes envelopes, Predicate<PeerId> isMember, Supplier<Set<PeerId>> alive, MeshProfile profile) {
+    MeshDriver(
+            Host host,
+            Envelopes envelopes,
+            Predicate<PeerId> isMember,
+            Supplier<Set<PeerId>> alive,
+            MeshProfile profile) {
         this.host = host;
         this.isMember = isMember;
         this.alive = alive;
         var codec = new CardCodec(envelopes);
-        var messages = new MessageCodec<>(CardCodec.MAX_MESSAGE, CardCodec::encode, bytes -> codec.decode(bytes, this::isWanted));
+        var messages = new MessageCodec<>(
+                CardCodec.MAX_MESSAGE, CardCodec::encode, bytes -> codec.decode(bytes, this::isWanted));
         rpc = new RequestResponse<>(PROTOCOL, TIMEOUT, messages, messages);
         gossip = new AntiEntropy<>(
                 "mesh cards",
@@ -75,7 +81,9 @@ final class MeshDriver implements MeshNetwork, ConnectionListener {
 
     void start() {
         readMembers();
-        registrations = List.of(host.listen(this), host.handle(PROTOCOL, rpc.server(this::respond).limitStreamsPerPeer(8)));
+        registrations = List.of(
+                host.listen(this),
+                host.handle(PROTOCOL, rpc.server(this::respond).limitStreamsPerPeer(8)));
         loop.start();
     }
 
@@ -187,11 +195,13 @@ final class MeshDriver implements MeshNetwork, ConnectionListener {
                     ? Optional.of(Collections.min(List.of(host.ping(peer, TIMEOUT), host.ping(peer, TIMEOUT))))
                     : Optional.empty();
             long began = System.nanoTime();
-            CardExchange response = rpc.call(host, peer, pinged.map(request::withRoundTrip).orElse(request));
+            CardExchange response =
+                    rpc.call(host, peer, pinged.map(request::withRoundTrip).orElse(request));
             Duration roundTrip = pinged.orElse(Duration.ofNanos(System.nanoTime() - began));
             change(one -> one.answered(peer, kind, response, roundTrip, now()));
         } catch (IOException | RuntimeException e) {
-            boolean unsupported = e instanceof Libp2pException refusal && refusal.kind() == Libp2pException.Kind.UNSUPPORTED;
+            boolean unsupported =
+                    e instanceof Libp2pException refusal && refusal.kind() == Libp2pException.Kind.UNSUPPORTED;
             change(one -> one.failed(peer, kind, unsupported, now()));
             throw e;
         }

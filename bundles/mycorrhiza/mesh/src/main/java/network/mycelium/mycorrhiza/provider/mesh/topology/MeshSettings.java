@@ -40,8 +40,14 @@ final class MeshSettings {
                         read("datacenter", () -> new Location("", datacenter).datacenter(), "")),
                 Capacities.NONE,
                 (int) number("max.connections", config.max_connections(), NodeCard.MAX_LINKS, type.maxConnections()),
-                read("specializations", () -> specializations(preset, names(config.specializations())), type.specializations()),
-                read("interests", () -> preset.withInterests(names(config.interests())).interests(), List.of()),
+                read(
+                        "specializations",
+                        () -> specializations(preset, names(config.specializations())),
+                        type.specializations()),
+                read(
+                        "interests",
+                        () -> preset.withInterests(names(config.interests())).interests(),
+                        List.of()),
                 List.of());
         profile = new MeshProfile(
                 card,
@@ -56,12 +62,23 @@ final class MeshSettings {
     private static List<String> names(String[] values) {
         return values == null
                 ? List.of()
-                : Arrays.stream(values).map(String::strip).filter(one -> !one.isEmpty()).toList();
+                : Arrays.stream(values)
+                        .map(String::strip)
+                        .filter(one -> !one.isEmpty())
+                        .toList();
     }
 
     private static List<String> specializations(NodeCard preset, List<String> names) {
         List<String> chosen = names.isEmpty() ? preset.specializations() : names;
-        return new NodeCard(preset.node(), preset.type(), Location.UNKNOWN, Capacities.NONE, 1, chosen, List.of(), List.of())
+        return new NodeCard(
+                        preset.node(),
+                        preset.type(),
+                        Location.UNKNOWN,
+                        Capacities.NONE,
+                        1,
+                        chosen,
+                        List.of(),
+                        List.of())
                 .specializations();
     }
 
@@ -97,14 +114,15 @@ final class MeshSettings {
     /// @param followed interests beside those of the settings
     /// @throws IllegalArgumentException if an interest is invalid, or there are too many
     MeshProfile profile(Capacities detected, Collection<String> followed) {
-        List<String> interests =
-                Stream.concat(profile.card().interests().stream(), followed.stream()).toList();
+        List<String> interests = Stream.concat(profile.card().interests().stream(), followed.stream())
+                .toList();
         return profile.withCard(profile.card().withInterests(interests).withCapacities(limit(detected)));
     }
 
     /// As [#profile], but leaves out the interests of the settings if they do not fit beside the followed ones.
     MeshProfile fitted(Capacities detected, List<String> followed) {
-        MeshProfile without = profile.withCard(profile.card().withInterests(followed).withCapacities(limit(detected)));
+        MeshProfile without =
+                profile.withCard(profile.card().withInterests(followed).withCapacities(limit(detected)));
         return read("interests", () -> profile(detected, followed), without);
     }
 

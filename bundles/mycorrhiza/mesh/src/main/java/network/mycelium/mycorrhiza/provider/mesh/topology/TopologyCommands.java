@@ -2,14 +2,14 @@ package network.mycelium.mycorrhiza.provider.mesh.topology;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.stream.Stream;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -54,7 +54,8 @@ public final class TopologyCommands implements CommandGroup {
                 "topology",
                 Command.named("map", "List the members that run the mesh, with their neighbours")
                         .access(Access.READ_ONLY)
-                        .answers("[member, type, region, links:integer, limit:integer, interests:texts, neighbours:texts]")
+                        .answers(
+                                "[member, type, region, links:integer, limit:integer, interests:texts, neighbours:texts]")
                         .runs(_ -> map()),
                 Command.named("links", "List the links that both ends confirm")
                         .access(Access.READ_ONLY)
@@ -132,8 +133,17 @@ public final class TopologyCommands implements CommandGroup {
         }
         Table table = Table.of("member", "type", "region", "links", "limit", "interests", "neighbours");
         for (NodeCard card : map.nodes()) {
-            List<String> linked = neighbours.getOrDefault(card.node(), List.of()).stream().sorted().toList();
-            table.row(name(card.node()), card.type().text(), card.location().region(), linked.size(), card.maxConnections(), card.interests(), linked);
+            List<String> linked = neighbours.getOrDefault(card.node(), List.of()).stream()
+                    .sorted()
+                    .toList();
+            table.row(
+                    name(card.node()),
+                    card.type().text(),
+                    card.location().region(),
+                    linked.size(),
+                    card.maxConnections(),
+                    card.interests(),
+                    linked);
         }
         return sorted(table);
     }
@@ -146,8 +156,14 @@ public final class TopologyCommands implements CommandGroup {
     private Table links() {
         Table table = Table.of("link", "millis", "strength", "utilization", "delivery");
         for (NetworkMap.Edge link : topology().map().links()) {
-            List<String> ends = Stream.of(link.from(), link.to()).map(this::name).sorted().toList();
-            table.row(ends, millis(link.roundTrip()), link.strength().text(), rounded(link.utilization()), rounded(link.delivery()));
+            List<String> ends =
+                    Stream.of(link.from(), link.to()).map(this::name).sorted().toList();
+            table.row(
+                    ends,
+                    millis(link.roundTrip()),
+                    link.strength().text(),
+                    rounded(link.utilization()),
+                    rounded(link.delivery()));
         }
         return sorted(table);
     }
@@ -174,7 +190,9 @@ public final class TopologyCommands implements CommandGroup {
         values.put("max_connections", card.maxConnections());
         values.put("specializations", card.specializations());
         values.put("interests", card.interests());
-        values.put("links", card.links().stream().map(link -> name(link.peer())).sorted().toList());
+        values.put(
+                "links",
+                card.links().stream().map(link -> name(link.peer())).sorted().toList());
         return Table.single(values);
     }
 
@@ -212,7 +230,13 @@ public final class TopologyCommands implements CommandGroup {
         });
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("overall", twoDigits(health.overall()));
-        summary.put("weakest", "%s %s: %s".formatted(health.weakest().text(), twoDigits(health.terms().get(health.weakest())), health.reason()));
+        summary.put(
+                "weakest",
+                "%s %s: %s"
+                        .formatted(
+                                health.weakest().text(),
+                                twoDigits(health.terms().get(health.weakest())),
+                                health.reason()));
         if (!health.advice().isEmpty()) {
             summary.put("advice", health.advice());
         }

@@ -160,7 +160,9 @@ public final class TopologyService implements Topology, MeshView {
         Trust scores = trust;
         return HealthScores.of(
                 graph(),
-                peer -> scores == null || peer.equals(self) ? HealthScores.NEUTRAL_TRUST : scores.of(peer).score(),
+                peer -> scores == null || peer.equals(self)
+                        ? HealthScores.NEUTRAL_TRUST
+                        : scores.of(peer).score(),
                 peer -> identity.member(peer).map(Member::name).orElseGet(peer::brief));
     }
 
