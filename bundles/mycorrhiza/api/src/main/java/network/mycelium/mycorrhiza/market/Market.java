@@ -19,7 +19,7 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface Market {
     /// Offers capacity, and replaces the earlier terms. Measures the CPU for a fraction of a second.
     ///
-    /// @throws MarketException if the host has less than the terms name, or if the node may not take part
+    /// @throws MarketException if the host has less, the settings define the offer, or the node may not take part
     OfferStatus share(OfferTerms terms) throws MarketException;
 
     /// Withdraws the offer and ends the grants that this node provides.
@@ -66,10 +66,10 @@ public interface Market {
     /// A request of this node, if it is open or ended recently.
     Optional<RequestStatus> find(String request);
 
-    /// This node's open and recently ended requests, the oldest first. Does not block.
+    /// This node's open and recently ended requests, the oldest first. Does not use the network.
     List<RequestStatus> requests();
 
-    /// The active grants that this node holds or provides. Does not block.
+    /// The active grants that this node holds or provides. Does not use the network.
     List<Grant> grants();
 
     /// Fetches the offers of all members from the broker.
@@ -82,7 +82,7 @@ public interface Market {
     /// @throws MarketException if the broker does not respond
     List<MemberUsage> usage() throws MarketException;
 
-    /// This node's part in the market. Does not block.
+    /// This node's part in the market. Does not use the network.
     MarketStatus status();
 
     /// Calls a listener whenever a request of this node changes its state. Calls do not overlap, and the listener

@@ -1,0 +1,52 @@
+package network.mycelium.mycorrhiza.provider.market;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.component.Director;
+import network.mycelium.identity.Rendezvous;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.MarketMember;
+import network.mycelium.node.command.Access;
+
+/// The live members that run the market and may take part, in the order in which they act as broker. Each node that
+/// runs the market says so in a status line, which its membership report carries to all others.
+record MarketMembers(List<MarketMember> order, boolean selfInMaintenance) {
+    static final String STATUS_LINE = "market";
+    static final String BROKER = "resource_broker";
+    static final String MEMBER = "member";
+
+    /// @param role this node's status line, which its own report may not have yet
+    static MarketMembers read(NodeServices node, String role, boolean groupByInviter) {
+        String self = node.host().id().toString();
+        Map<String, String> roles = new HashMap<>();
+        boolean maintenance = false;
+        for (Director.NodeReport report : node.director().nodes()) {
+            if (report.peer().equals(self)) {
+                maintenance = report.maintenance()
+                        .filter(node.clock().instant()::isBefore)
+                        .isPresent();
+            } else if (report.alive() && report.status().containsKey(STATUS_LINE)) {
+                roles.put(report.peer(), report.status().get(STATUS_LINE));
+            }
+        }
+        roles.put(self, role);
+        List<MarketMember> order = Rendezvous.order("market", roles.keySet()).stream()
+                .sorted(Comparator.comparing(peer -> !roles.get(peer).equals(BROKER)))
+                .flatMap(peer -> node.identity().member(PeerId.parse(peer)).stream())
+                .filter(member -> !member.revoked() && member.access().compareTo(Access.STANDARD) >= 0)
+                .map(member -> new MarketMember(
+                        member.peer(), member.name(), groupByInviter ? member.issuer() : member.peer()))
+                .toList();
+        return new MarketMembers(order, maintenance);
+    }
+
+    List<MarketMember> others(PeerId self) {
+        return order.stream().filter(member -> !member.peer().equals(self)).toList();
+    }
+
+    boolean contains(PeerId peer) {
+        return order.stream().anyMatch(member -> member.peer().equals(peer));
+    }
+}

@@ -1,0 +1,204 @@
+package network.mycelium.mycorrhiza.provider.market;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.mycorrhiza.market.DailyHours;
+import network.mycelium.mycorrhiza.market.MarketException;
+import network.mycelium.mycorrhiza.market.MarketStatus;
+import network.mycelium.mycorrhiza.market.MemberUsage;
+import network.mycelium.mycorrhiza.market.OfferStatus;
+import network.mycelium.mycorrhiza.market.OfferTerms;
+import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.node.command.Access;
+import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandGroup;
+import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Shown;
+import network.mycelium.node.command.Table;
+import network.mycelium.node.command.ValueType;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/// The commands of an owner, and the lists of offers and usage.
+@Component(service = CommandGroup.class)
+public final class OfferCommands extends MarketCommandGroup {
+    private static final String OFFER =
+            "member, shared, sharedQuantities:record, free, freeQuantities:record, price:number, hours, speed:number, jobs:texts, state";
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile NodeMarket running;
+
+    @Override
+    NodeMarket market() {
+        return NetworkIdentity.needed(running);
+    }
+
+    @Override
+    public CommandList commands() {
+        return CommandList.of(
+                SCOPE,
+                withAmounts(Command.named("share", "Offer spare capacity to the other members"))
+                        .details("The offer replaces the earlier one and survives a restart.")
+                        .option(
+                                "--price PRICE",
+                                ValueType.decimal(0, 1000).orElse(1),
+                                "Price, where 1 is usual and 0 is free")
+                        .option("--hours FROM-TO", ValueType.TEXT.orElse("always"), "Daily hours, such as 19:00-07:00")
+                        .option(
+                                "--zone ZONE",
+                                ValueType.parsedBy(OfferCommands::zone),
+                                "Time zone of the hours; the default is the host's")
+                        .option("--when-idle", "Share only while other programs use little CPU time")
+                        .option("--not-on-battery", "Share only on mains power")
+                        .option("--label NAME=VALUE...", ValueType.KEY_VALUE, "A label that requests can require")
+                        .option("--region REGION", "Where this node is")
+                        .option(
+                                "--watts N",
+                                ValueType.integer(0, 1_000_000).orElse(0),
+                                "Power draw of the offer in use")
+                        .option("--prefer MEMBER,...", "Members whose requests cost less here")
+                        .usesKey()
+                        .answers("{" + OFFER + "}")
+                        .example("--cpus 4 --memory 8192 --hours 19:00-07:00 --when-idle --not-on-battery")
+                        .runs(this::share),
+                Command.named("unshare", "Remove this node's offer and end its grants")
+                        .runs(a -> {
+                            market().unshare();
+                            return "This node shares nothing.";
+                        }),
+                Command.named("pause", "Pause sharing and end this node's grants at once")
+                        .runs(a -> {
+                            market().pause();
+                            return "Paused. `market resume` shares again.";
+                        }),
+                Command.named("resume", "Resume sharing after a pause").runs(a -> {
+                    market().resume();
+                    return "Resumed. The offer is "
+                            + state(market().status().offer().orElseThrow()) + ".";
+                }),
+                Command.named("offers", "List the offers of all members")
+                        .access(Access.READ_ONLY)
+                        .answers("[" + OFFER + "]")
+                        .runs(a -> offers()),
+                Command.named("usage", "Show what each member gave and used, by signed receipts")
+                        .access(Access.READ_ONLY)
+                        .answers("[member, gaveSeconds:number, usedSeconds:number, share:number]")
+                        .runs(a -> usage()),
+                Command.named("status", "Show the broker, and this node's offer, requests and grants")
+                        .access(Access.READ_ONLY)
+                        .answers(
+                                "{broker:text?, members:integer, active_requests:integer, active_offers:integer, active_grants:integer, offer:text?}")
+                        .runs(a -> status()));
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException("expected a time zone such as Europe/Oslo or UTC", e);
+        }
+    }
+
+    private Shown share(Arguments a) throws MarketException {
+        ZoneId zone = a.has("--zone") ? a.get("--zone", ZoneId.class) : ZoneId.systemDefault();
+        var terms = new OfferTerms(
+                amounts(a),
+                Price.of(a.decimal("--price")),
+                DailyHours.parse(a.text("--hours"), zone),
+                a.has("--when-idle"),
+                a.has("--not-on-battery"),
+                a.pairs("--label"),
+                a.option("--region", ""),
+                a.number("--watts"),
+                members(a, "--prefer"));
+        OfferStatus offer = market().share(terms);
+        String when = (terms.hours().isAlways() ? "" : " from " + terms.hours().from())
+                + (terms.whenIdle() ? " when idle" : "")
+                + (terms.notOnBattery() ? " on mains power" : "");
+        String next = market().isPaused()
+                ? "Sharing is paused until `market resume`."
+                : "`market pause` takes them back at once.";
+        return new Shown("Shared%s: %s. %s".formatted(when, terms.amounts(), next), forPrograms(row(offer)));
+    }
+
+    private static String state(OfferStatus offer) {
+        return offer.unavailable().isEmpty() ? "available" : offer.unavailable();
+    }
+
+    private Map<String, Object> row(OfferStatus offer) {
+        OfferTerms terms = offer.terms();
+        return fields(
+                "member",
+                name(offer.provider()),
+                "shared",
+                shown(terms.amounts()),
+                "free",
+                shown(offer.free()),
+                "price",
+                new Shown(terms.price().toString(), terms.price().value()),
+                "hours",
+                terms.hours().toString(),
+                "speed",
+                rounded(offer.speed()),
+                "jobs",
+                new TreeSet<>(offer.jobKinds()),
+                "state",
+                state(offer));
+    }
+
+    private Shown offers() throws MarketException {
+        Table table = Table.of("member", "shared", "free", "price", "hours", "speed", "jobs", "state");
+        market().offers().stream()
+                .sorted(Comparator.comparing(offer -> name(offer.provider())))
+                .forEach(offer -> table.row(row(offer).values().toArray()));
+        return new Shown(table.text(), forPrograms(table));
+    }
+
+    private Shown usage() throws MarketException {
+        Table text = Table.of("member", "gave", "used", "share");
+        Table data = Table.of("member", "gaveSeconds", "usedSeconds", "share");
+        List<MemberUsage> all = new ArrayList<>(market().usage());
+        all.sort(Comparator.comparing(usage -> name(usage.member())));
+        for (MemberUsage usage : all) {
+            String member = name(usage.member());
+            text.row(member, time(usage.gave()), time(usage.used()), String.format(Locale.ROOT, "%.2f", usage.share()));
+            data.row(member, usage.gave().toMillis() / 1000.0, usage.used().toMillis() / 1000.0, usage.share());
+        }
+        return new Shown(text.text(), data);
+    }
+
+    static String time(Duration duration) {
+        double seconds = duration.toMillis() / 1000.0;
+        return seconds < 360
+                ? String.format(Locale.ROOT, "%.1f s", seconds)
+                : String.format(Locale.ROOT, "%.1f h", seconds / 3600);
+    }
+
+    private Table status() {
+        MarketStatus status = market().status();
+        return Table.single(fields(
+                "broker",
+                status.broker().map(this::name),
+                "members",
+                market().members().order().size(),
+                "active_requests",
+                status.activeRequests(),
+                "active_offers",
+                status.activeOffers(),
+                "active_grants",
+                status.activeGrants(),
+                "offer",
+                status.offer().map(offer -> offer.terms().amounts() + ": " + state(offer))));
+    }
+}

@@ -1,0 +1,364 @@
+package network.mycelium.mycorrhiza.provider.market;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.mycorrhiza.core.market.MarketNode;
+import network.mycelium.mycorrhiza.market.Grant;
+import network.mycelium.mycorrhiza.market.Job;
+import network.mycelium.mycorrhiza.market.MarketException;
+import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.mycorrhiza.market.RequestStatus;
+import network.mycelium.mycorrhiza.market.ResourceRequest;
+import network.mycelium.mycorrhiza.market.Urgency;
+import network.mycelium.node.command.Access;
+import network.mycelium.node.command.Arguments;
+import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandGroup;
+import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Durations;
+import network.mycelium.node.command.Shown;
+import network.mycelium.node.command.Table;
+import network.mycelium.node.command.TerminalText;
+import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/// The commands of a member that needs capacity.
+@Component(service = CommandGroup.class)
+public final class RequestCommands extends MarketCommandGroup {
+    private static final String REQUEST =
+            "id, amounts, amountsQuantities:record, state, place:integer, grant:text?, provider:text?, result:text?, reason";
+    /// How long a new request waits for the broker's first response, which gives a grant, a place or a refusal.
+    private static final Duration FIRST_RESPONSE = Duration.ofSeconds(2);
+    /// A place in line is no change of state, so nothing signals it.
+    private static final Duration PLACE_POLL = Duration.ofMillis(20);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile NodeMarket running;
+
+    @Override
+    NodeMarket market() {
+        return NetworkIdentity.needed(running);
+    }
+
+    @Override
+    public CommandList commands() {
+        return CommandList.of(
+                SCOPE,
+                withAmounts(Command.named("request", "Submit a request for capacity on one member"))
+                        .alias("book")
+                        .details("A request waits in line until it is granted, and waits again if its grant breaks.")
+                        .option(
+                                "--for DURATION",
+                                ValueType.duration(ChronoUnit.SECONDS)
+                                        .between("1ms", "365d")
+                                        .orElse("1h"),
+                                "Duration of the grant, or time limit of the job")
+                        .option(
+                                "--urgency LEVEL",
+                                ValueType.keyword(Urgency.class).orElse("normal"),
+                                "Priority in line")
+                        .option(
+                                "--deadline TIME",
+                                "Latest start: a delay such as 30m, or a time such as 2030-01-31T18:00:00Z")
+                        .option("--max-price PRICE", ValueType.decimal(0, 1000), "Highest acceptable price")
+                        .option("--label NAME=VALUE...", ValueType.KEY_VALUE, "A label that the offer requires")
+                        .option("--accept MEMBER,...", "The only acceptable providers")
+                        .option("--prefer MEMBER,...", "Providers that cost less")
+                        .option("--avoid MEMBER,...", "Providers that are never used")
+                        .option("--region REGION", "Region whose offers cost less")
+                        .option("--low-power", "Add the power draw of an offer to its cost")
+                        .option("--job KIND", "Run a job of this kind in the grant")
+                        .option("--input TEXT", "The job's input")
+                        .option(
+                                "--count N",
+                                ValueType.integer(1, MarketNode.MAX_OPEN).orElse(1),
+                                "Number of equal requests")
+                        .option("--wait", "Wait for the grant, or for the job's result")
+                        .access(Access.STANDARD)
+                        .usesKey()
+                        .answers("{" + REQUEST + "} | [" + REQUEST + "]")
+                        .example("--cpus 4 --memory 16384 --for 2h --max-price 2.5")
+                        .runs(this::request),
+                Command.named("why", "Show why a request waits, or how it ended")
+                        .argument("REQUEST", "The ID of a request of this node")
+                        .access(Access.READ_ONLY)
+                        .answers("{" + REQUEST + "}")
+                        .example("r-81f2c04a")
+                        .runs(a -> why(a.text("REQUEST"))),
+                Command.named("cancel", "End requests of this node and release their grants")
+                        .argument("[REQUEST...]", "The IDs of the requests")
+                        .option("--all", "End all open requests")
+                        .access(Access.STANDARD)
+                        .usesKey()
+                        .answers("[" + REQUEST + "]")
+                        .example("r-81f2c04a")
+                        .runs(this::cancel),
+                limited(Command.named("requests", "List this node's requests, the open ones first"))
+                        .option("--queue", "List the waiting requests of all members, in the order of the line")
+                        .access(Access.READ_ONLY)
+                        .answers(
+                                "[" + REQUEST
+                                        + "] | [place:integer, id, member, amounts, amountsQuantities:record, urgency, waitedSeconds:integer]")
+                        .example("--queue")
+                        .runs(a -> cut(a.has("--queue") ? queue() : requests(), a.number("--limit"))),
+                limited(Command.named("grants", "List the grants that this node holds or provides"))
+                        .option("--all", "Include the grants that have ended, the newest first")
+                        .access(Access.READ_ONLY)
+                        .answers(
+                                "[id, request, requester, provider, amounts, amountsQuantities:record, state, since:time, until:time, reason]")
+                        .example("--all")
+                        .runs(this::grants));
+    }
+
+    @Override
+    public Collection<String> names(String kind, String command, List<String> before) {
+        NodeMarket market = running;
+        return market == null || !kind.equals("REQUEST")
+                ? List.of()
+                : market.requests().stream().map(RequestStatus::id).toList();
+    }
+
+    private ResourceRequest parse(Arguments a) {
+        ResourceRequest request = ResourceRequest.of(amounts(a), a.duration("--for"))
+                .withUrgency(a.get("--urgency", Urgency.class))
+                .withMaxPrice(a.has("--max-price") ? Price.of(a.decimal("--max-price")) : Price.MAX)
+                .withLabels(a.pairs("--label"))
+                .withAccepted(members(a, "--accept"))
+                .withPreferred(members(a, "--prefer"))
+                .withDistrusted(members(a, "--avoid"))
+                .withRegion(a.option("--region", ""))
+                .withCountsWatts(a.has("--low-power"));
+        return a.has("--deadline") ? request.withDeadline(deadline(a.text("--deadline"))) : request;
+    }
+
+    private Instant deadline(String text) {
+        try {
+            return text.contains(":")
+                    ? Instant.parse(text)
+                    : market().services.clock().instant().plus(Durations.parse(text, ChronoUnit.SECONDS));
+        } catch (DateTimeException | IllegalArgumentException e) {
+            throw new UsageException(
+                    "Invalid --deadline \"%s\": expected a delay such as 30m, or a time such as 2030-01-31T18:00:00Z."
+                            .formatted(text),
+                    e);
+        }
+    }
+
+    private Shown request(Arguments a) throws MarketException, InterruptedException {
+        if (a.has("--input") && !a.has("--job")) {
+            throw new UsageException("The option --input requires --job.");
+        }
+        ResourceRequest request = parse(a);
+        Optional<Job> job =
+                a.has("--job") ? Optional.of(new Job(a.text("--job"), a.option("--input", ""))) : Optional.empty();
+        // An observer sees every end, whereas the market remembers only the latest requests that have ended.
+        Map<String, RequestStatus> ended = new ConcurrentHashMap<>();
+        List<RequestStatus> all = new ArrayList<>();
+        try (var _ = market().driver.events.observe(status -> {
+            if (!status.state().isOpen()) {
+                ended.put(status.id(), status);
+            }
+        })) {
+            List<String> ids = submit(request, job, a.number("--count"));
+            awaitFirstResponse(ids.getFirst());
+            Predicate<RequestStatus> served = status ->
+                    job.isPresent() ? !status.state().isOpen() : status.state() != RequestStatus.State.WAITING;
+            for (String id : ids) {
+                all.add(market().driver
+                        .await(id, served, a.has("--wait") ? ControlLoop.UNTIL_WOKEN : Duration.ZERO)
+                        .orElseGet(() -> ended.get(id)));
+            }
+        }
+        for (RequestStatus status : all) {
+            if (!status.state().isOpen() && status.state() != RequestStatus.State.COMPLETED) {
+                throw new MarketException(all.size() == 1 ? sentence(status) : summary(all) + " " + sentence(status));
+            }
+        }
+        return a.has("--count")
+                ? new Shown(summary(all), forPrograms(table(all)))
+                : new Shown(sentence(all.getFirst()), forPrograms(row(all.getFirst())));
+    }
+
+    /// Submits all requests or none.
+    private List<String> submit(ResourceRequest request, Optional<Job> job, int count) throws MarketException {
+        List<String> ids = new ArrayList<>();
+        try {
+            while (ids.size() < count) {
+                ids.add(market().request(request, job).id());
+            }
+        } catch (MarketException | IllegalArgumentException e) {
+            for (String id : ids) {
+                if (market().find(id).isPresent()) {
+                    market().cancel(id);
+                }
+            }
+            throw e;
+        }
+        market().save();
+        return ids;
+    }
+
+    private void awaitFirstResponse(String id) throws InterruptedException {
+        Predicate<RequestStatus> responded =
+                status -> status.state() != RequestStatus.State.WAITING || status.place() > 0;
+        for (long polls = FIRST_RESPONSE.dividedBy(PLACE_POLL); polls > 0; polls--) {
+            if (market().driver
+                    .await(id, responded, PLACE_POLL)
+                    .map(responded::test)
+                    .orElse(true)) {
+                return;
+            }
+        }
+    }
+
+    private static String summary(List<RequestStatus> all) {
+        Map<RequestStatus.State, Long> counts =
+                all.stream().collect(Collectors.groupingBy(RequestStatus::state, TreeMap::new, Collectors.counting()));
+        return counts.entrySet().stream()
+                .map(count -> count.getValue() + " " + count.getKey().text())
+                .collect(Collectors.joining(", ", "Requests: ", "."));
+    }
+
+    private String sentence(RequestStatus status) {
+        String state = switch (status.state()) {
+            case WAITING -> status.place() == 0 ? "waits." : "waits, " + ordinal(status.place()) + " in line.";
+            case GRANTED ->
+                status.grant()
+                        .map(grant -> "is granted: %s on %s until %s."
+                                .formatted(grant.amounts(), name(grant.provider()), seconds(grant.until())))
+                        .orElseThrow();
+            case COMPLETED ->
+                "is completed." + status.result().map(result -> "\n" + result).orElse("");
+            case CANCELLED -> "is cancelled.";
+            case FAILED, EXPIRED -> status.state().text() + ". " + status.reason();
+        };
+        return TerminalText.block("Request " + status.id() + " " + state);
+    }
+
+    static String ordinal(int number) {
+        int digit = number % 100 / 10 == 1 ? 0 : number % 10;
+        return number + (digit == 1 ? "st" : digit == 2 ? "nd" : digit == 3 ? "rd" : "th");
+    }
+
+    private Shown why(String id) throws MarketException {
+        RequestStatus status = market().find(id).orElseThrow(() -> NodeMarket.unknown(id));
+        return new Shown(
+                status.state() == RequestStatus.State.WAITING ? TerminalText.block(status.reason()) : sentence(status),
+                forPrograms(row(status)));
+    }
+
+    private Shown cancel(Arguments a) throws MarketException {
+        if (a.has("--all") == a.has("REQUEST")) {
+            throw new UsageException("Name the requests to end, or give --all.");
+        }
+        List<RequestStatus> chosen = new ArrayList<>();
+        for (String id : a.all("REQUEST")) {
+            chosen.add(market().find(id).orElseThrow(() -> NodeMarket.unknown(id)));
+        }
+        if (a.has("--all")) {
+            market().requests().stream()
+                    .filter(status -> status.state().isOpen())
+                    .forEach(chosen::add);
+        }
+        List<RequestStatus> after = market().driver.call(node -> {
+            List<RequestStatus> results = new ArrayList<>();
+            for (RequestStatus status : chosen) {
+                results.add(node.find(status.id()).isPresent() ? node.cancel(status.id()) : status);
+            }
+            return results;
+        });
+        market().save();
+        String text = after.isEmpty()
+                ? "This node has no open request."
+                : after.size() == 1 ? sentence(after.getFirst()) : summary(after);
+        return new Shown(text, forPrograms(table(after)));
+    }
+
+    private Map<String, Object> row(RequestStatus status) {
+        return fields(
+                "id",
+                status.id(),
+                "amounts",
+                shown(status.request().amounts()),
+                "state",
+                status.state().text(),
+                "place",
+                new Shown(status.place() == 0 ? "" : Integer.toString(status.place()), status.place()),
+                "grant",
+                status.grant().map(Grant::id),
+                "provider",
+                status.grant().map(grant -> name(grant.provider())),
+                "result",
+                status.result(),
+                "reason",
+                status.reason());
+    }
+
+    private Table table(List<RequestStatus> all) {
+        Table table = Table.of("id", "amounts", "state", "place", "grant", "provider", "result", "reason");
+        all.forEach(status -> table.row(row(status).values().toArray()));
+        return table;
+    }
+
+    private Table requests() {
+        List<RequestStatus> all = market().requests();
+        List<RequestStatus> ordered = new ArrayList<>(
+                all.stream().filter(status -> status.state().isOpen()).toList());
+        ordered.addAll(all.reversed().stream()
+                .filter(status -> !status.state().isOpen())
+                .toList());
+        return table(ordered);
+    }
+
+    private Table queue() throws MarketException {
+        Table table = Table.of("place", "id", "member", "amounts", "urgency", "waitedSeconds");
+        market().queries
+                .view()
+                .queue()
+                .forEach(waiting -> table.row(
+                        waiting.place(),
+                        waiting.id(),
+                        name(waiting.requester()),
+                        shown(waiting.amounts()),
+                        waiting.urgency().name().toLowerCase(Locale.ROOT),
+                        waiting.waited().toSeconds()));
+        return table;
+    }
+
+    private Shown grants(Arguments a) {
+        int limit = a.number("--limit");
+        Table table =
+                Table.of("id", "request", "requester", "provider", "amounts", "state", "since", "until", "reason");
+        for (Grant grant : a.has("--all") ? market().driver.store.newest(limit + 1) : market().grants()) {
+            table.row(
+                    grant.id(),
+                    grant.request(),
+                    name(grant.requester()),
+                    name(grant.provider()),
+                    shown(grant.amounts()),
+                    grant.state().text(),
+                    seconds(grant.since()),
+                    seconds(grant.until()),
+                    grant.reason());
+        }
+        return cut(table, limit);
+    }
+}
