@@ -18,6 +18,9 @@
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>identity.core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
