@@ -20,7 +20,8 @@ class SimulateIT {
         try (var node = NodeProcess.start(temp.resolve("home"))) {
             node.awaitReady();
             node.run("component", "load", "simulate").ok();
-            var growth = new JSONObject(node.send("simulate", "growth", "--json").ok().out());
+            var growth = new JSONObject(
+                    node.send("simulate", "growth", "--json").ok().out());
             assertThat(growth.getJSONArray("steps").getJSONObject(50).toMap())
                     .containsEntry("step", 50)
                     .containsEntry("node_count", 60)
@@ -32,10 +33,10 @@ class SimulateIT {
                             "resource_flow_efficiency");
 
             Path plot = temp.resolve("stress.svg");
-            var stress = new JSONObject(
-                    node.run("simulate", "stress", "--nodes", "30", "--fail-broker", "--plot", plot.toString(), "--json")
-                            .ok()
-                            .out());
+            var stress = new JSONObject(node.run(
+                            "simulate", "stress", "--nodes", "30", "--fail-broker", "--plot", plot.toString(), "--json")
+                    .ok()
+                    .out());
             assertThat(stress.toMap())
                     .containsEntry("simulated", true)
                     .containsEntry("broker_failed", true)

@@ -37,8 +37,9 @@ final class GrowthSimulation {
                         .formatted(initialNodes + steps, MAX_NODES));
             }
             if (maxConnections < links) {
-                throw new IllegalArgumentException("Invalid --max-connections %d: expected at least --links, which is %d."
-                        .formatted(maxConnections, links));
+                throw new IllegalArgumentException(
+                        "Invalid --max-connections %d: expected at least --links, which is %d."
+                                .formatted(maxConnections, links));
             }
         }
     }
@@ -108,11 +109,10 @@ final class GrowthSimulation {
                 requested += cpus[node];
             }
         }
-        long matched = Auction.run(new RoundInput(Instant.EPOCH, offers, requests, Map.of(), Map.of()))
-                .matches()
-                .stream()
-                .mapToLong(match -> cpus[Integer.parseInt(match.requestId())])
-                .sum();
+        long matched =
+                Auction.run(new RoundInput(Instant.EPOCH, offers, requests, Map.of(), Map.of())).matches().stream()
+                        .mapToLong(match -> cpus[Integer.parseInt(match.requestId())])
+                        .sum();
         return (double) matched / requested;
     }
 }

@@ -100,7 +100,8 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
                 .between("1s", "20s")
                 .orElse(StressSimulation.DEFAULT_SILENCE.toSeconds() + "s");
         return Command.named("stress", "Run a simulation of the market with failed nodes and a higher load")
-                .details("After 30 simulated seconds, nodes fail and the load changes. The real network is not affected.")
+                .details(
+                        "After 30 simulated seconds, nodes fail and the load changes. The real network is not affected.")
                 .option("--nodes N", integer(2, StressSimulation.MAX_NODES).orElse(100), "Number of nodes")
                 .option("--fail FRACTION", decimal(0, 0.9).orElse(0.1), "Fraction of the nodes that fail")
                 .option("--fail-broker", "Always include the broker in the failed nodes")
@@ -182,7 +183,8 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
     private Table list() {
         Table table = Table.of("time", "kind", "seed", "state", "detail");
         runner.runs()
-                .forEach(run -> table.row(run.started(), run.kind(), run.seed(), run.outcome().text(), run.detail()));
+                .forEach(run -> table.row(
+                        run.started(), run.kind(), run.seed(), run.outcome().text(), run.detail()));
         return table;
     }
 

@@ -61,7 +61,13 @@ final class StressSimulation {
     /// @param load the request rate after the failure, as a multiple of the rate before
     /// @param failBroker whether the broker is always among the failed nodes
     record Parameters(
-            int nodes, double failureRate, double load, boolean failBroker, Network network, Duration silence, long seed) {
+            int nodes,
+            double failureRate,
+            double load,
+            boolean failBroker,
+            Network network,
+            Duration silence,
+            long seed) {
         Parameters {
             long failures = Math.round(nodes * failureRate);
             if (failures == nodes) {

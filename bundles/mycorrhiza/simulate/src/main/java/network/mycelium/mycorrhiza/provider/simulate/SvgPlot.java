@@ -105,7 +105,8 @@ final class SvgPlot {
         plot.add("<text x='24' y='50' fill='#555'>%s</text>", subtitle);
         for (int i = 0; i < charts.size(); i++) {
             plot.add(
-                    "<g transform='translate(%d %d)'>", i % 2 * PANEL_WIDTH + LEFT, HEADER + i / 2 * PANEL_HEIGHT + TOP);
+                    "<g transform='translate(%d %d)'>",
+                    i % 2 * PANEL_WIDTH + LEFT, HEADER + i / 2 * PANEL_HEIGHT + TOP);
             plot.chart(charts.get(i));
             plot.add("</g>");
         }

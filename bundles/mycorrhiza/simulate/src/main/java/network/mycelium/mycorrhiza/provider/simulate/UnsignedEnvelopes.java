@@ -10,7 +10,8 @@ record UnsignedEnvelopes(PeerId self) implements Envelopes {
     @Override
     public byte[] seal(String domain, byte[] type, byte[] payload) {
         byte[][] parts = {self.bytes(), type, payload};
-        var envelope = ByteBuffer.allocate(parts.length * Integer.BYTES + parts[0].length + type.length + payload.length);
+        var envelope =
+                ByteBuffer.allocate(parts.length * Integer.BYTES + parts[0].length + type.length + payload.length);
         for (byte[] part : parts) {
             envelope.putInt(part.length).put(part);
         }

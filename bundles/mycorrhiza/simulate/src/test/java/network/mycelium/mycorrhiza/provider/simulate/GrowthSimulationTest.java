@@ -34,7 +34,8 @@ class GrowthSimulationTest {
     @Test
     void the_number_of_samples_does_not_change_the_network() throws Exception {
         assertThat(GrowthSimulation.run(new Parameters(10, 90, 1, 4, 64, 5)).getLast())
-                .isEqualTo(GrowthSimulation.run(new Parameters(10, 90, 7, 4, 64, 5)).getLast());
+                .isEqualTo(GrowthSimulation.run(new Parameters(10, 90, 7, 4, 64, 5))
+                        .getLast());
     }
 
     @Test

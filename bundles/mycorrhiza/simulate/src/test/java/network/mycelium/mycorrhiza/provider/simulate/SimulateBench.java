@@ -62,8 +62,8 @@ public final class SimulateBench {
         Duration silence = StressSimulation.DEFAULT_SILENCE;
         for (int seed = 1; seed <= SEEDS; seed++) {
             long start = System.nanoTime();
-            StressResult result =
-                    StressSimulation.run(new StressSimulation.Parameters(100, 0.1, 2, failBroker, network, silence, seed));
+            StressResult result = StressSimulation.run(
+                    new StressSimulation.Parameters(100, 0.1, 2, failBroker, network, silence, seed));
             time.ours((System.nanoTime() - start) / 1e9);
             served.ours(100 * result.stress().fulfillment().orElseThrow());
             degradation.ours(100 * result.degradation().orElseThrow());

@@ -44,7 +44,8 @@ class SimulateCommandsTest {
             assertThat(answer.out()).as(answer.err()).startsWith("{\"simulated\":true");
             assertThat(run(line, "--plot", second.toString())).isEqualTo(answer);
             assertThat(second).hasSameBinaryContentAs(first);
-            assertThat(run(line, "--seed", "2", "--plot", second.toString()).exit()).isZero();
+            assertThat(run(line, "--seed", "2", "--plot", second.toString()).exit())
+                    .isZero();
             assertThat(Files.readString(second).replace("seed 2", "seed 1")).isNotEqualTo(Files.readString(first));
         }
     }
@@ -52,13 +53,16 @@ class SimulateCommandsTest {
     @Test
     void the_smallest_networks_give_valid_plots() throws Exception {
         for (String line : List.of(
-                "growth --initial-nodes 2 --steps 1 --links 1", "stress --nodes 2 --fail 0.5 --load 0.1 --fail-broker")) {
+                "growth --initial-nodes 2 --steps 1 --links 1",
+                "stress --nodes 2 --fail 0.5 --load 0.1 --fail-broker")) {
             Path plot = temp.resolve("plot.svg");
             Answer answer = run(line, "--plot", plot.toString());
             assertThat(answer.out()).as(answer.err()).startsWith("Simulated ");
             assertThat(Files.readString(plot)).doesNotContain("NaN", "Infinity");
-            var document = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(plot.toFile());
-            assertThat(document.getElementsByTagName("title").item(0).getTextContent()).startsWith("Simulated ");
+            var document =
+                    DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(plot.toFile());
+            assertThat(document.getElementsByTagName("title").item(0).getTextContent())
+                    .startsWith("Simulated ");
         }
         assertThat(run("list").out()).contains("growth", "stress", "completed");
         assertThat(commands.look().problems()).isEmpty();
@@ -84,7 +88,8 @@ class SimulateCommandsTest {
             assertThat(answer.err()).as(line).contains(line.split(" ", -1)[1]);
         }
         assertThat(run("growth --plot", temp.toString()).err()).contains("not a regular file");
-        assertThat(run("growth --plot", temp.resolve("missing/plot.svg").toString()).err())
+        assertThat(run("growth --plot", temp.resolve("missing/plot.svg").toString())
+                        .err())
                 .contains("not a directory");
         assertThat(run("list --json").out()).isEqualToIgnoringWhitespace("[]");
         assertThat(run("stop").out()).contains("No simulation");

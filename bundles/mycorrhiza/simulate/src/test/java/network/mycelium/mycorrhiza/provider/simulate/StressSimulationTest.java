@@ -56,6 +56,7 @@ class StressSimulationTest {
     @Test
     void slower_detection_delays_the_recovery() throws Exception {
         var parameters = new Parameters(10, 0.1, 1, true, Network.LAN, Duration.ofSeconds(8), 1);
-        assertThat(StressSimulation.run(parameters).recoverySeconds().orElseThrow()).isGreaterThanOrEqualTo(8);
+        assertThat(StressSimulation.run(parameters).recoverySeconds().orElseThrow())
+                .isGreaterThanOrEqualTo(8);
     }
 }
