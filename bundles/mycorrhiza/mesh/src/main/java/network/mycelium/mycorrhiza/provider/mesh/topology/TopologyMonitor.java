@@ -64,13 +64,13 @@ public final class TopologyMonitor implements HealthCheck, MetricSource, Unusabl
         var links = metrics.gauge("mycelium_mesh_links", "Links of this node.", "strength");
         List<NodeCard.Link> own = topology.card().links();
         for (ConnectionStrength strength : ConnectionStrength.values()) {
-            links.with(strength.text()).set((double)
+            links.with(strength.text()).add((double)
                     own.stream().filter(link -> link.strength() == strength).count());
         }
         NetworkHealth health = topology.health();
         metrics.gauge("mycelium_mesh_health", "The weighted health of the map, from 0 to 1.", health::overall);
         var terms = metrics.gauge("mycelium_mesh_health_term", "Each term of the health, from 0 to 1.", "term");
-        health.terms().forEach((term, score) -> terms.with(term.text()).set(score));
+        health.terms().forEach((term, score) -> terms.with(term.text()).add(score));
         MeshMember.Counters counters = topology.counters();
         metrics.counter("mycelium_mesh_cards_published_total", "Cards that this node signed.")
                 .add(counters.cardsPublished());
