@@ -28,7 +28,9 @@ final class InputHash {
     record Hashed<T>(T value, String hash) {}
 
     private final MessageDigest digest;
-    private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
+
+    /// Collects small values, because each call of the digest is slow.
+    private final ByteBuffer pending = ByteBuffer.allocate(4096);
 
     InputHash() {
         try {
@@ -122,7 +124,10 @@ final class InputHash {
     }
 
     private InputHash add(long value) {
-        digest.update(number.clear().putLong(value).flip());
+        if (pending.remaining() < Long.BYTES) {
+            flush();
+        }
+        pending.putLong(value);
         return this;
     }
 
@@ -135,7 +140,13 @@ final class InputHash {
     }
 
     private InputHash bytes(byte[] bytes) {
-        add(bytes.length).digest.update(bytes);
+        add(bytes.length);
+        if (bytes.length <= pending.remaining()) {
+            pending.put(bytes);
+        } else {
+            flush();
+            digest.update(bytes);
+        }
         return this;
     }
 
@@ -145,7 +156,13 @@ final class InputHash {
         return this;
     }
 
+    private void flush() {
+        digest.update(pending.flip());
+        pending.clear();
+    }
+
     private String finish() {
+        flush();
         return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -2,7 +2,7 @@ package network.mycelium.mycorrhiza.core.auction;
 
 import java.util.stream.IntStream;
 
-/// What the second stage of a round maximises: the sum of worth minus cost over the matches, among the assignments that
+/// What the second stage of a round maximises: the sum of worth minus cost over the matches. An assignment has to
 /// serve every admitted request and keep the bookings.
 final class Objective {
     private static final long MIN_WORTH = 20_000;
@@ -50,17 +50,6 @@ final class Objective {
             }
         }
         return value;
-    }
-
-    /// The Lagrangian bound at the index's rates: each request takes its best offer as if capacity were unlimited and
-    /// pays the charge, and the charge for all capacity is refunded. It is valid for any rates that are not negative.
-    long bound(OfferIndex index) {
-        long bound = index.totalCharge();
-        for (int request = 0; request < admitted.length; request++) {
-            index.cheapest(request, isAdmitted(request) ? OfferIndex.UNLIMITED : worth);
-            bound += worth - index.bestCost();
-        }
-        return bound;
     }
 
     /// Moves each request to the cheapest offer with capacity left, and serves those that now fit, in line order. The

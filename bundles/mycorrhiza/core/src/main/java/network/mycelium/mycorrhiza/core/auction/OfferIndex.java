@@ -2,11 +2,20 @@ package network.mycelium.mycorrhiza.core.auction;
 
 import java.util.Arrays;
 
-/// Finds the cheapest offers that fit a request. Each block of 64 offers knows its least cost and price and its largest
-/// capacities, so a search skips most blocks. The index also holds the auction's prices, here called rates and charges
-/// to tell them from the owners' prices.
+/// Finds the cheapest offers that fit a request. Each block of offers knows its least cost and price and its largest
+/// capacities, so a search skips most blocks. The index also holds the auction's prices, here called rates and
+/// charges to tell them from the owners' prices.
 final class OfferIndex {
-    private static final int BLOCK = Long.SIZE;
+    static final int BLOCK = 16;
+
+    /// The work of computing one cost, in comparisons of a scan.
+    static final int COST_WORK = 16;
+
+    private enum Goal {
+        BEST,
+        TWO_BEST,
+        RAISE_ALL
+    }
 
     /// A key is a cost, then the offer's number of requests, then its turn. The last two spread equal requests.
     private static final int COST_SHIFT = 32;
@@ -33,6 +42,7 @@ final class OfferIndex {
     private final int[] firstRegion;
     private final int[] lastRegion;
 
+    private double[] formerRates;
     private int best;
     private long bestKey;
     private long secondKey;
@@ -90,9 +100,23 @@ final class OfferIndex {
         }
     }
 
+    /// Scales each offer's rates down as far as possible.
+    ///
+    /// @param least for each request, a cost plus charge that no offer undercuts, before and after the call
+    void lowerRates(long[] least) {
+        formerRates = rates.clone();
+        Arrays.fill(rates, 0);
+        for (int offer = 0; offer < packed.length; offer++) {
+            update(offer, 0);
+        }
+        for (int request = 0; request < least.length; request++) {
+            search(request, least[request], Goal.RAISE_ALL);
+        }
+    }
+
     /// The charge for a need at an offer's rates, rounded down.
     long charge(long[] need, int offer) {
-        return (long) Math.min(UNLIMITED / 2.0, exactCharge(need, offer));
+        return (long) Math.min(UNLIMITED / 2.0, exactCharge(rates, need, offer));
     }
 
     /// The charge for all of the capacity, rounded up. The requests that fit one offer together never pay more.
@@ -103,19 +127,19 @@ final class OfferIndex {
             for (int d = 0; d < all.length; d++) {
                 all[d] = capacity.left(offer, d);
             }
-            total += (long) Math.ceil(exactCharge(all, offer));
+            total += (long) Math.ceil(exactCharge(rates, all, offer));
         }
         return total;
     }
 
     /// The offer with the least cost plus charge below the limit, or [Problem#NONE].
     int cheapest(int request, long limit) {
-        return search(request, limit, false);
+        return search(request, limit, Goal.BEST);
     }
 
     /// As [#cheapest], and also finds [#secondCost].
     int twoCheapest(int request, long limit) {
-        return search(request, limit, true);
+        return search(request, limit, Goal.TWO_BEST);
     }
 
     /// The cost plus charge of the last search's best offer; the limit if there is none.
@@ -132,12 +156,12 @@ final class OfferIndex {
         return work;
     }
 
-    private int search(int request, long limit, boolean two) {
+    private int search(int request, long limit, Goal goal) {
         best = Problem.NONE;
         bestKey = limit << COST_SHIFT;
         secondKey = bestKey;
         for (int offer : problem.discounted[request]) {
-            consider(request, offer, two);
+            consider(request, offer, goal);
         }
         int region = problem.requestRegion[request];
         long near = problem.requestCost[request] << COST_SHIFT;
@@ -152,14 +176,14 @@ final class OfferIndex {
         while (to < firstRegion.length && firstRegion[to] <= region) {
             to++;
         }
-        scan(request, from, to, near, two);
-        scan(request, 0, from, far, two);
-        scan(request, to, blockKey.length, far, two);
+        scan(request, from, to, near, goal);
+        scan(request, 0, from, far, goal);
+        scan(request, to, blockKey.length, far, goal);
         work += blockKey.length + problem.discounted[request].length;
         return best;
     }
 
-    private void scan(int request, int from, int to, long extra, boolean two) {
+    private void scan(int request, int from, int to, long extra, Goal goal) {
         long need = lanes.need(request);
         long maxPrice = problem.maxPrice[request];
         long[] allowed = problem.allowed[request];
@@ -168,12 +192,12 @@ final class OfferIndex {
             if (blockKey[block] < limit
                     && blockPrice[block] <= maxPrice
                     && Lanes.fits(need, blockPacked[block])
-                    && allowed[block] != 0) {
+                    && allowed[block * BLOCK / Long.SIZE] != 0) {
                 work += BLOCK;
                 for (int offer = block * BLOCK, end = end(block); offer < end; offer++) {
                     // One branch that is rarely taken, in place of two that are hard to predict.
                     if (((leastKey[offer] - limit) & Lanes.signIfFits(need, packed[offer])) < 0) {
-                        consider(request, offer, two);
+                        consider(request, offer, goal);
                         limit = secondKey - extra;
                     }
                 }
@@ -181,16 +205,18 @@ final class OfferIndex {
         }
     }
 
-    private void consider(int request, int offer, boolean two) {
+    private void consider(int request, int offer, Goal goal) {
         if (offer == best || !problem.allows(request, offer)) {
             return;
         }
-        work += Problem.DIMENSIONS;
+        work += COST_WORK;
         long cost = problem.cost(request, offer) + charge(problem.need[request], offer);
         long key = cost << COST_SHIFT | (leastKey[offer] & TIE_BREAK);
         if (key < secondKey && capacity.fits(request, offer)) {
-            if (key < bestKey) {
-                secondKey = two ? bestKey : key;
+            if (goal == Goal.RAISE_ALL) {
+                restoreRates(request, offer);
+            } else if (key < bestKey) {
+                secondKey = goal == Goal.TWO_BEST ? bestKey : key;
                 bestKey = key;
                 best = offer;
             } else {
@@ -199,7 +225,18 @@ final class OfferIndex {
         }
     }
 
-    private double exactCharge(long[] need, int offer) {
+    /// Restores the part of an offer's former rates at which it costs the request the limit of the search.
+    private void restoreRates(int request, int offer) {
+        // The half keeps the charge from being rounded below the limit.
+        double charge = (double) (bestCost() - problem.cost(request, offer)) + 0.5;
+        double part = Math.min(1, charge / exactCharge(formerRates, problem.need[request], offer));
+        for (int k = offer * Problem.DIMENSIONS; k < (offer + 1) * Problem.DIMENSIONS; k++) {
+            rates[k] = part * formerRates[k];
+        }
+        update(offer, 0);
+    }
+
+    private static double exactCharge(double[] rates, long[] need, int offer) {
         double charge = 0;
         for (int d = 0; d < Problem.DIMENSIONS; d++) {
             charge += rates[offer * Problem.DIMENSIONS + d] * (double) need[d];

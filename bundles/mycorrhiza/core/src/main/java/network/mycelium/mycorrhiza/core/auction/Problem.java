@@ -5,12 +5,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 
 /// A round's inputs in canonical order and in arrays. A request or offer is known by its index. Requests are sorted by
-/// hash. Available offers are sorted by region, cost and turn, so that a block of neighbours has similar costs.
+/// hash. Available offers are in the order of [OfferOrder].
 final class Problem {
     /// The index of no offer.
     static final int NONE = -1;
@@ -67,15 +66,10 @@ final class Problem {
         int[] regionByTurn = byTurn.stream()
                 .mapToInt(offer -> regions.computeIfAbsent(offer.terms().region(), _ -> regions.size()))
                 .toArray();
-        long[] costByTurn = byTurn.stream().mapToLong(Costs::ofOffer).toArray();
-        turn = IntStream.range(0, byTurn.size())
-                .boxed()
-                .sorted(Comparator.comparingInt((Integer t) -> regionByTurn[t]).thenComparingLong(t -> costByTurn[t]))
-                .mapToInt(t -> t)
-                .toArray();
+        turn = OfferOrder.of(byTurn, regionByTurn);
         offers = Arrays.stream(turn).mapToObj(byTurn::get).toList();
         offerRegion = Arrays.stream(turn).map(t -> regionByTurn[t]).toArray();
-        offerCost = Arrays.stream(turn).mapToLong(t -> costByTurn[t]).toArray();
+        offerCost = offers.stream().mapToLong(Costs::ofOffer).toArray();
         price = offers.stream()
                 .mapToLong(offer -> offer.terms().price().thousandths())
                 .toArray();

@@ -20,7 +20,7 @@ final class Solution {
     private Solution(Objective objective) {
         assignment = objective.admitted;
         value = objective.value(assignment);
-        bound = objective.bound(objective.newIndex());
+        bound = Bounds.pooled(objective);
     }
 
     static Solution of(Objective objective) {
@@ -45,7 +45,7 @@ final class Solution {
             var bidding = new Bidding(objective, objective.worth / steps);
             bidding.run(workLeft);
             solution.keepIfBetter(objective, bidding.assignment);
-            solution.bound = Math.min(solution.bound, objective.bound(bidding.index));
+            solution.bound = Math.min(solution.bound, Bounds.atRates(objective, bidding.index));
             workLeft -= bidding.work();
             // Half the step takes about twice the work.
             if (workLeft < 2 * bidding.work()) {
