@@ -21,8 +21,19 @@ import network.mycelium.repository.provider.publish.RepositoryPublisher;
 /// `~/.mycelium/keys`.
 public final class Assembler {
     /// Not containers or consensus: they must start also on a full disk, where nothing can be extracted.
-    private static final Set<String> PACKED =
-            Set.of("repository.maven", "shell.ssh", "libp2p.mdns", "http", "ipfs", "market", "mesh", "simulate");
+    private static final Set<String> PACKED = Set.of(
+            "bft",
+            "containers",
+            "http",
+            "ipfs",
+            "libp2p.mdns",
+            "market",
+            "mesh",
+            "ram",
+            "repository.maven",
+            "shell.ssh",
+            "simulate",
+            "spores");
 
     private Assembler() {}
 

@@ -1,5 +1,8 @@
 package network.mycelium.node.provider.log;
 
+import static org.osgi.framework.wiring.BundleWiring.LISTRESOURCES_LOCAL;
+import static org.osgi.framework.wiring.BundleWiring.LISTRESOURCES_RECURSE;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.TreeSet;
@@ -8,6 +11,7 @@ import java.util.logging.LogManager;
 import network.mycelium.node.command.UsageException;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.wiring.BundleWiring;
 
 /// What people call loggers: by a component or a bundle of the core (`libp2p`), by a package or a class, or all of them
 /// `root`.
@@ -42,7 +46,7 @@ record LogNames(BundleContext context, UnaryOperator<String> components) {
             if (components.apply(symbolic).equals(name)) {
                 return symbolic;
             }
-            exists |= bundle.getEntryPaths(path) != null || bundle.getEntry(path + ".class") != null;
+            exists = exists || contains(bundle, path);
         }
         if (!exists && loggers().stream().noneMatch(logger -> (logger + ".").startsWith(name + "."))) {
             throw new UsageException(
@@ -50,5 +54,15 @@ record LogNames(BundleContext context, UnaryOperator<String> components) {
                             .formatted(name, String.join(", ", known()), ALL));
         }
         return name;
+    }
+
+    /// Asks the wiring, because the bundle's entries omit the classes of embedded jars.
+    private static boolean contains(Bundle bundle, String path) {
+        BundleWiring wiring = bundle.adapt(BundleWiring.class);
+        if (wiring == null) {
+            return false;
+        }
+        Collection<String> classes = wiring.listResources(path, "*.class", LISTRESOURCES_LOCAL | LISTRESOURCES_RECURSE);
+        return (classes != null && !classes.isEmpty()) || bundle.getResource(path + ".class") != null;
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.wiring.BundleWiring;
 
 class LogCommandsTest {
     private static final Logger LOGGER = Logger.getLogger("test.weather.Sky");
@@ -35,13 +35,19 @@ class LogCommandsTest {
     @BeforeEach
     void start() throws Exception {
         settings = new SettingsFixture(home);
+        var wiring = Fakes.of(
+                BundleWiring.class,
+                Map.of(
+                        "listResources",
+                        a -> a.getFirst().equals("test/weather/far")
+                                ? List.of("test/weather/far/Fog.class")
+                                : List.of()));
         var bundle = Fakes.of(
                 Bundle.class,
                 Map.of(
                         "getSymbolicName", a -> "test.weather",
-                        "getEntryPaths",
-                                a -> a.getFirst().equals("test/weather/far") ? Collections.emptyEnumeration() : null,
-                        "getEntry",
+                        "adapt", a -> wiring,
+                        "getResource",
                                 a -> a.getFirst().equals("test/weather/Rain.class")
                                         ? URI.create("file:/").toURL()
                                         : null));
