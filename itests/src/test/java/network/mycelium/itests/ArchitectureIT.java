@@ -40,6 +40,9 @@ class ArchitectureIT {
     /// Its bundles are plain Java that others embed: it makes nodes of the cores of all layers.
     private static final String SIMULATION = "simulation";
 
+    /// The only component that embeds the simulation.
+    private static final String SIMULATOR = "network.mycelium.mycorrhiza.provider.simulate";
+
     /// Plain Java that whoever wants it embeds.
     private static final Predicate<String> TOOLS =
             name -> name.matches("network\\.mycelium\\.(files|backup|tar|support(\\..*)?)");
@@ -88,7 +91,11 @@ class ArchitectureIT {
 
     @Test
     void nobody_knows_what_another_capability_keeps_to_itself() {
-        assertThat(brokenBetween((from, to) -> EXPORTED.contains(to) || CORE.test(to) || TOOLS.test(to)
+        assertThat(brokenBetween((from, to) -> EXPORTED.contains(to)
+                                || CORE.test(to)
+                                || TOOLS.test(to)
+                                || (from.equals(SIMULATOR)
+                                        && Layers.capability(to).equals(SIMULATION))
                         ? null
                         : "is private to " + Layers.capability(to) + "; use its api"))
                 .isEmpty();

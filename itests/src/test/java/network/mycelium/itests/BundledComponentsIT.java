@@ -123,9 +123,12 @@ public class BundledComponentsIT {
         uses.put("greeter", () -> contains(run("greeter:greet", "Ada"), "Hello, Ada!"));
         uses.put("http", () -> contains(run("http", "status"), port("http")));
         uses.put("ipfs", this::useIpfs);
+        uses.put("market", () -> contains(run("market", "offers"), "(none)"));
         uses.put("maven", this::useMaven);
         uses.put("mdns", this::useMdns);
+        uses.put("mesh", () -> contains(run("topology", "health"), "overall"));
         uses.put("ram", () -> contains(run("ram", "status"), "(none)"));
+        uses.put("simulate", () -> contains(run("simulate", "growth", "--nodes", "20"), "simulated"));
         uses.put("spores", () -> contains(run("spore", "status"), "latent"));
         uses.put("ssh", this::useSsh);
         uses.put("trust", () -> contains(run("trust", "list"), "founder"));
@@ -167,6 +170,8 @@ public class BundledComponentsIT {
     }
 
     private void useIpfs() throws Exception {
+        // Its classes are in an embedded jar.
+        run("node", "log-level", "network.mycelium.ipfs.core.car", "info");
         Path file = Files.writeString(home().resolve("file"), "some content");
         String cid = run("ipfs", "add", file.toString()).replaceAll("(?s).*?\\b(baf\\w+|Qm\\w+).*", "$1");
         contains(run("ipfs", "cat", cid), "some content");
