@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +32,7 @@ final class Broker {
 
     private static final long PUSH_INTERVAL = 500;
     private static final int MAX_ROUNDS = 16;
+    private static final int MAX_ROUND_REQUESTS = 10_000;
 
     /// The limit for the offers and requests in the stored rounds. The latest round is stored in any case.
     private static final int MAX_ROUND_INPUTS = 20_000;
@@ -141,14 +141,16 @@ final class Broker {
     private void round() {
         roundDue = false;
         long start = node.now();
-        Map<String, QueuedRequest> line = new LinkedHashMap<>();
-        queue.requests().filter(QueuedRequest::isInLine).forEach(request -> line.put(request.key, request));
-        if (!line.isEmpty()) {
-            match(line);
+        Map<String, QueuedRequest> line = queue.line(MAX_ROUND_REQUESTS);
+        if (line.isEmpty()) {
+            // No round takes place, so the next request need not wait for the interval.
+            report(false);
+            return;
         }
+        match(line);
         boolean pushes = node.now() >= earliestPush;
         report(pushes);
-        if (!pushes && !line.isEmpty()) {
+        if (!pushes) {
             push.noLaterThan(earliestPush);
         }
         // A long round is followed by an equally long gap, in which the node handles messages.

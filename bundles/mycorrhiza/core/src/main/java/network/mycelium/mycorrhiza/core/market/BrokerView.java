@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.mycorrhiza.core.market.wire.ReportWire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.OfferStatus;
 import network.mycelium.mycorrhiza.market.Urgency;
@@ -17,8 +17,8 @@ import network.mycelium.support.protobuf.StrictParser;
 /// @param usage the live members that gave or used capacity
 public record BrokerView(
         List<OfferStatus> offers, List<Entry> queue, List<network.mycelium.mycorrhiza.market.MemberUsage> usage) {
-    private static final StrictParser<Wire.BrokerReport> PARSER =
-            new StrictParser<>(Wire.BrokerReport.getDescriptor(), Wire.BrokerReport.parser());
+    private static final StrictParser<ReportWire.BrokerReport> PARSER =
+            new StrictParser<>(ReportWire.BrokerReport.getDescriptor(), ReportWire.BrokerReport.parser());
 
     /// A waiting request.
     ///
@@ -41,15 +41,15 @@ public record BrokerView(
 
     /// Encodes the view for another member.
     public byte[] toBytes() {
-        Wire.BrokerReport.Builder report = Wire.BrokerReport.newBuilder();
-        offers.forEach(offer -> report.addOffers(Wire.ReportedOffer.newBuilder()
+        ReportWire.BrokerReport.Builder report = ReportWire.BrokerReport.newBuilder();
+        offers.forEach(offer -> report.addOffers(ReportWire.ReportedOffer.newBuilder()
                 .setProvider(WireValues.write(offer.provider()))
                 .setTerms(WireValues.write(offer.terms()))
                 .setFree(WireValues.write(offer.free()))
                 .setUnavailable(offer.unavailable())
                 .setSpeed(offer.speed())
                 .addAllJobKinds(new TreeSet<>(offer.jobKinds()))));
-        queue.forEach(entry -> report.addQueue(Wire.ReportedRequest.newBuilder()
+        queue.forEach(entry -> report.addQueue(ReportWire.ReportedRequest.newBuilder()
                 .setId(entry.id())
                 .setRequester(WireValues.write(entry.requester()))
                 .setAmounts(WireValues.write(entry.amounts()))
@@ -57,7 +57,7 @@ public record BrokerView(
                 .setUrgency(WireValues.write(entry.urgency()))
                 .setWaited(Math.max(0, entry.waited().toMillis()))
                 .setPlace(entry.place())));
-        usage.forEach(member -> report.addUsage(Wire.ReportedUsage.newBuilder()
+        usage.forEach(member -> report.addUsage(ReportWire.ReportedUsage.newBuilder()
                 .setMember(WireValues.write(member.member()))
                 .setGave(member.gave().toMillis())
                 .setUsed(member.used().toMillis())
@@ -69,14 +69,14 @@ public record BrokerView(
     ///
     /// @throws IllegalArgumentException if the bytes are not a valid view
     public static BrokerView parse(byte[] bytes) {
-        Wire.BrokerReport report = PARSER.parse(bytes);
+        ReportWire.BrokerReport report = PARSER.parse(bytes);
         return new BrokerView(
                 report.getOffersList().stream().map(BrokerView::read).toList(),
                 report.getQueueList().stream().map(BrokerView::read).toList(),
                 report.getUsageList().stream().map(BrokerView::read).toList());
     }
 
-    private static OfferStatus read(Wire.ReportedOffer in) {
+    private static OfferStatus read(ReportWire.ReportedOffer in) {
         WireValues.require(Double.isFinite(in.getSpeed()), "Invalid speed: expected a number.");
         return new OfferStatus(
                 WireValues.peer(in.getProvider()),
@@ -87,7 +87,7 @@ public record BrokerView(
                 in.getJobKindsList().stream().map(WireValues::jobKind).collect(Collectors.toSet()));
     }
 
-    private static Entry read(Wire.ReportedRequest in) {
+    private static Entry read(ReportWire.ReportedRequest in) {
         return new Entry(
                 WireValues.id(in.getId()),
                 WireValues.peer(in.getRequester()),
@@ -98,7 +98,7 @@ public record BrokerView(
                 in.getPlace());
     }
 
-    private static network.mycelium.mycorrhiza.market.MemberUsage read(Wire.ReportedUsage in) {
+    private static network.mycelium.mycorrhiza.market.MemberUsage read(ReportWire.ReportedUsage in) {
         WireValues.require(in.getShare() >= 0 && in.getShare() <= 1, "Invalid share: expected 0 to 1.");
         return new network.mycelium.mycorrhiza.market.MemberUsage(
                 WireValues.peer(in.getMember()),

@@ -21,7 +21,7 @@ final class DemandSender {
     private static final int MAX_SENDS = 3;
     private static final int BATCH_BYTES = 256 << 10;
 
-    /// How long a fallback broker is used before the first broker gets new requests again.
+    /// How long a fallback broker is used. Two brokers do not share one line, so the requests then return to the first.
     private static final long FALLBACK = 60_000;
 
     /// The providers that failed this node recently.
@@ -59,9 +59,7 @@ final class DemandSender {
     void add(OpenRequest request) {
         if (waiting.isEmpty()) {
             polledAt = node.now();
-            if (!Objects.equals(broker, first) && node.now() - switchedAt >= FALLBACK) {
-                use(first);
-            }
+            endFallback();
         }
         request.attempt++;
         request.place = 0;
@@ -93,9 +91,9 @@ final class DemandSender {
         }
     }
 
-    /// A broker solicits when it has lost its state, or had lost this member.
-    void onSolicit(PeerId from) {
-        if (from.equals(broker) && !waiting.isEmpty()) {
+    /// A broker does not know this member if it has lost its state, or had lost the member.
+    void onSolicit(PeerId from, Wire.Solicit solicit) {
+        if (!solicit.getKnown() && from.equals(broker) && !waiting.isEmpty()) {
             unsent.addAll(waiting.values());
             flush.soon();
         }
@@ -114,6 +112,12 @@ final class DemandSender {
     void stop() {
         if (!waiting.isEmpty()) {
             leave();
+        }
+    }
+
+    private void endFallback() {
+        if (!Objects.equals(broker, first) && node.now() - switchedAt >= FALLBACK) {
+            use(first);
         }
     }
 
@@ -150,6 +154,7 @@ final class DemandSender {
             return;
         }
         check.after(NodeContext.RETRY);
+        endFallback();
         boolean ignored = false;
         for (Map.Entry<OpenRequest, Retry> entry : unacknowledged.entrySet()) {
             if (entry.getValue().at() <= node.now()) {
@@ -178,7 +183,7 @@ final class DemandSender {
         }
         Wire.Demand.Builder demand = demand();
         withdrawn.forEach((id, attempt) ->
-                demand.addWithdrawn(Wire.Ask.newBuilder().setId(id).setAttempt(attempt)));
+                demand.addWithdrawn(Wire.Withdrawal.newBuilder().setId(id).setAttempt(attempt)));
         withdrawn.clear();
         if (poll) {
             polledAt = node.now();

@@ -1,5 +1,6 @@
 package network.mycelium.mycorrhiza.core.market;
 
+import java.time.Instant;
 import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
@@ -79,6 +80,10 @@ final class HeldGrant {
         return active ? Math.min(duration, heardAt - since) : 0;
     }
 
+    Instant meteredUntil() {
+        return node.timers.instant(meteredUntil);
+    }
+
     long millisSinceConfirmation() {
         return node.now() - confirmedAt;
     }
@@ -105,7 +110,8 @@ final class HeldGrant {
         }
         pending = false;
         heardAt = node.now();
-        lostAt = firstSent + TIMEOUT;
+        // A provider that acknowledges forever and never ends a job does not keep the request.
+        lostAt = Math.min(firstSent, confirmedAt + duration + duration / 1000) + TIMEOUT;
         wakeAt(firstSent + RENEWAL);
         return true;
     }
@@ -125,10 +131,14 @@ final class HeldGrant {
     /// Stops the timer, signs for the remaining use, and returns the final view of an active grant.
     Optional<Grant> close(Grant.State state, String reason) {
         timer.cancel();
+        // The provider meters from the confirmation, even if the request is cancelled before the acknowledgement.
+        if (active || state == Grant.State.COMPLETED) {
+            meter();
+            signer.used(provider, open.request.amounts(), ProvidedGrants.shortfall(meteredUntil - confirmedAt));
+        }
         if (!active) {
             return Optional.empty();
         }
-        meter();
         Grant last = view(state, reason);
         publish(last);
         return Optional.of(last);

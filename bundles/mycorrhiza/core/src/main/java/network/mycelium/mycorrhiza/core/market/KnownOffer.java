@@ -44,7 +44,7 @@ record KnownOffer(
                 WireValues.read(state.getInUse()),
                 bookings,
                 (int) (ahead % Duration.ofDays(1).toMinutes()),
-                Math.max(0, state.getSpeed()),
+                Math.clamp(state.getSpeed(), 0, Provider.MAX_SPEED),
                 state.getJobKindsList().stream().map(WireValues::jobKind).collect(Collectors.toUnmodifiableSet()),
                 WireValues.peers(state.getBlockedList()));
         WireValues.require(offer.taken().fitsIn(signed.terms().amounts()), "The offer's grants exceed its amounts.");

@@ -1,9 +1,9 @@
 package network.mycelium.mycorrhiza.core.market;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,29 +37,39 @@ public final class MarketNode {
     private final Provider provider;
     private final Requester requester;
     private final Timers.Timer resignation;
+    private final List<String> corruptEntries = new ArrayList<>();
     private Broker broker;
     private boolean stopped;
 
     /// Restores the offer, the open requests and the receipts. The node has no broker until [#setMembers].
-    ///
-    /// @throws IllegalArgumentException if an entry of the store is corrupt
     public MarketNode(MarketPorts ports) {
         this.node = new NodeContext(ports, message -> handle(ports.envelopes().self(), message));
         var receipts = new ReceiptBook(ports.store());
         this.provider = new Provider(node, receipts);
         this.requester = new Requester(node, receipts);
         this.resignation = node.timers.timer(this::resignUnlessFirst);
-        Map<String, Wire.StoredRequest> requests = new TreeMap<>();
+        List<OpenRequest.Restored> requests = new ArrayList<>();
         new TreeMap<>(ports.store().load()).forEach((key, value) -> {
-            if (key.equals(Provider.KEY)) {
-                provider.restore(value);
-            } else if (key.startsWith(ReceiptBook.PREFIX)) {
-                receipts.restore(value);
-            } else if (key.startsWith(OpenRequest.PREFIX)) {
-                requests.put(key.substring(OpenRequest.PREFIX.length()), OpenRequest.parse(value));
+            try {
+                if (key.equals(Provider.KEY)) {
+                    provider.restore(value);
+                } else if (key.startsWith(ReceiptBook.PREFIX)) {
+                    receipts.restore(value);
+                } else if (key.startsWith(OpenRequest.PREFIX)) {
+                    requests.add(OpenRequest.restore(key.substring(OpenRequest.PREFIX.length()), value));
+                }
+            } catch (IllegalArgumentException e) {
+                corruptEntries.add(WireValues.reason(key + ": " + e.getMessage()));
+                ports.store().remove(key);
             }
         });
         requester.restore(requests);
+    }
+
+    /// The entries of the store that were corrupt and have been removed, each with its key and the error. The caller
+    /// reports them.
+    public List<String> corruptEntries() {
+        return List.copyOf(corruptEntries);
     }
 
     /// Sets the live members that run the market, this node included.
@@ -156,8 +166,8 @@ public final class MarketNode {
         provider().setJobKinds(kinds);
     }
 
-    /// Reads the inventory again. Without this call, the node notices another user's reservation at the next refusal
-    /// or refresh, and its release within a second.
+    /// Reads the inventory again. Without this call, the node notices another user's reservation within 30 s or at
+    /// the next refusal, and its release within a second.
     public void inventoryChanged() {
         provider().inventoryChanged();
     }
@@ -257,7 +267,7 @@ public final class MarketNode {
         switch (message.getBodyCase()) {
             case SOLICIT -> {
                 provider.publisher.onSolicit(from, message.getSolicit());
-                requester.demand.onSolicit(from);
+                requester.demand.onSolicit(from, message.getSolicit());
             }
             case ANNOUNCE -> onAnnounce(from, message.getAnnounce());
             case ANNOUNCE_ACK -> provider.publisher.onAck(from, message.getAnnounceAck());

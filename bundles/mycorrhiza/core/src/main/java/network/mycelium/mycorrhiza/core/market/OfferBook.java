@@ -12,45 +12,60 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.Backoff;
 
-/// The offers that a broker has received. It solicits every member that it has not heard from.
+/// The offers that a broker has received. It solicits each member until that member has answered the latest check.
 final class OfferBook {
     /// An offer that missed two refreshes is solicited again.
     private static final long LIFETIME = OfferPublisher.REFRESH * 5 / 2;
 
+    /// A node that has just started or woken up does not yet know all members, so a new broker delays its checks.
+    private static final long SETTLING = 3_000;
+
+    private static final long CHECK_INTERVAL = 500;
     private static final Backoff SOLICITS = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     private final NodeContext node;
     private final long epoch;
     private final Runnable changed;
+    private final Timers.Timer nextCheck;
     private final Map<PeerId, Source> sources = new LinkedHashMap<>();
 
     /// The last offers of members that left. They may return, so a request that fits one of them is not refused.
     private final SequencedMap<PeerId, KnownOffer> departed = new LinkedHashMap<>();
 
+    /// Starts at a random number, so that an answer to an earlier broker does not count.
+    private long check;
+
+    private long earliestCheck;
+
     private final class Source {
         private final PeerId member;
-        private final Timers.Timer timer = node.timers.timer(this::solicit);
+        private final Timers.Timer solicitation = node.timers.timer(this::solicit);
+        private final Timers.Timer expiry = node.timers.timer(this::expire);
         private Duration retry = Duration.ZERO;
         private boolean heard;
+        private long checked;
         private long session;
         private long sequence;
         private KnownOffer offer;
 
         Source(PeerId member) {
             this.member = member;
-            timer.soon();
+            solicitation.soon();
         }
 
         void solicit() {
-            if (heard) {
-                forgetOffer();
-                heard = false;
-            }
-            node.send(
-                    member,
-                    NodeContext.message().setSolicit(Wire.Solicit.newBuilder().setEpoch(epoch)));
+            Wire.Solicit.Builder solicit =
+                    Wire.Solicit.newBuilder().setEpoch(epoch).setCheck(check).setKnown(heard);
+            node.send(member, NodeContext.message().setSolicit(solicit));
             retry = SOLICITS.next(retry);
-            timer.after(retry.toMillis());
+            solicitation.after(retry.toMillis());
+        }
+
+        void expire() {
+            forgetOffer();
+            heard = false;
+            checked = 0;
+            solicitation.soon();
         }
 
         void forgetOffer() {
@@ -63,19 +78,41 @@ final class OfferBook {
             offer = null;
             changed.run();
         }
+
+        void noteCheck(Wire.Announce announce) {
+            if (heard && session != announce.getSession()) {
+                // Sessions have no order, so this may be a late message from before a restart.
+                checked = 0;
+                solicitation.soon();
+            } else if (announce.getCheck() <= check) {
+                checked = Math.max(checked, announce.getCheck());
+            }
+            if (checked == check) {
+                retry = Duration.ZERO;
+                solicitation.cancel();
+            }
+        }
+
+        void close() {
+            solicitation.cancel();
+            expiry.cancel();
+        }
     }
 
     OfferBook(NodeContext node, long epoch, Runnable changed) {
         this.node = node;
         this.epoch = epoch;
         this.changed = changed;
+        this.nextCheck = node.timers.timer(this::startCheck);
+        this.check = (epoch >>> 32) + 1;
+        this.earliestCheck = node.now() + SETTLING;
     }
 
     void membersChanged() {
         for (Source source : List.copyOf(sources.values())) {
             if (!node.isMember(source.member)) {
                 sources.remove(source.member);
-                source.timer.cancel();
+                source.close();
                 source.forgetOffer();
             }
         }
@@ -99,14 +136,14 @@ final class OfferBook {
                     verified ? source.offer.signed() : SignedTerms.verify(envelope, node.ports.envelopes());
             WireValues.require(signed.provider().equals(member), "Another member signed the offer.");
             source.offer = KnownOffer.read(signed, announce.getOffer(), node.timers.instant());
-            source.timer.after(LIFETIME);
+            source.expiry.after(LIFETIME);
         } else {
             source.offer = null;
-            source.timer.cancel();
+            source.expiry.cancel();
         }
         departed.remove(member);
+        source.noteCheck(announce);
         source.heard = true;
-        source.retry = Duration.ZERO;
         source.session = announce.getSession();
         source.sequence = announce.getSequence();
         changed.run();
@@ -115,6 +152,28 @@ final class OfferBook {
 
     boolean heardAll() {
         return sources.values().stream().allMatch(source -> source.heard);
+    }
+
+    /// Asks all members for their offers again.
+    ///
+    /// @return a number that [#answeredCheck] reaches when the book has every offer that exists now
+    long requestCheck() {
+        nextCheck.noLaterThan(earliestCheck);
+        return check + 1;
+    }
+
+    /// The latest check that all members have answered.
+    long answeredCheck() {
+        return sources.values().stream()
+                .mapToLong(source -> source.checked)
+                .min()
+                .orElse(0);
+    }
+
+    private void startCheck() {
+        check++;
+        earliestCheck = node.now() + CHECK_INTERVAL;
+        sources.values().forEach(source -> source.solicitation.soon());
     }
 
     List<KnownOffer> offers() {
@@ -129,6 +188,7 @@ final class OfferBook {
     }
 
     void close() {
-        sources.values().forEach(source -> source.timer.cancel());
+        nextCheck.cancel();
+        sources.values().forEach(Source::close);
     }
 }

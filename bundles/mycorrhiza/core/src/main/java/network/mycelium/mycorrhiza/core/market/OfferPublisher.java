@@ -15,7 +15,7 @@ import network.mycelium.support.rate.Backoff;
 /// Each announcement is repeated until the broker acknowledges it.
 final class OfferPublisher {
     /// How often an unchanged offer is announced, in milliseconds.
-    static final long REFRESH = 60_000;
+    static final long REFRESH = 300_000;
 
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
@@ -35,6 +35,7 @@ final class OfferPublisher {
         private final SequencedMap<Wire.Decision, Long> decisions = new LinkedHashMap<>();
         private final Map<Receipt.Pair, Long> pairs = new LinkedHashMap<>();
         private long epoch;
+        private long check;
         private long lastSent;
         private boolean changed;
         private boolean sharing;
@@ -67,8 +68,10 @@ final class OfferPublisher {
             Wire.Announce.Builder announce = Wire.Announce.newBuilder()
                     .setSession(session)
                     .setSequence(lastSent)
+                    .setCheck(check)
                     .addAllDecisions(decisions.keySet());
             offer.get().ifPresent(announce::setOffer);
+            pairs.keySet().retainAll(receipts.pairs());
             decisions.replaceAll((_, first) -> Math.min(first, lastSent));
             for (Receipt.Pair pair :
                     pairs.keySet().stream().limit(WireValues.MAX_RECEIPTS).toList()) {
@@ -137,6 +140,7 @@ final class OfferPublisher {
         if (node.brokers().contains(broker)) {
             Feed feed = feed(broker);
             feed.setEpoch(solicit.getEpoch());
+            feed.check = solicit.getCheck();
             feed.change();
         }
     }

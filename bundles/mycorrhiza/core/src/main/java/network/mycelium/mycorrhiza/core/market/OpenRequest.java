@@ -3,6 +3,8 @@ package network.mycelium.mycorrhiza.core.market;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.wire.StoreWire;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Job;
@@ -17,8 +19,8 @@ final class OpenRequest {
     /// A later deadline is sent as this one, so that it is a valid date on every member's clock.
     private static final long MAX_DEADLINE = Duration.ofDays(36_500).toMillis();
 
-    private static final StrictParser<Wire.StoredRequest> STORED =
-            new StrictParser<>(Wire.StoredRequest.getDescriptor(), Wire.StoredRequest.parser());
+    private static final StrictParser<StoreWire.StoredRequest> STORED =
+            new StrictParser<>(StoreWire.StoredRequest.getDescriptor(), StoreWire.StoredRequest.parser());
 
     final String id;
     final ResourceRequest request;
@@ -48,6 +50,12 @@ final class OpenRequest {
     /// Why the last grant ended early; empty if none did.
     String interruption = "";
 
+    /// A stored request, and the grant that it had when the node ended.
+    record Restored(OpenRequest request, Optional<FormerGrant> grant) {}
+
+    /// @param meteredUntil the node has signed for no later use
+    record FormerGrant(String id, PeerId provider, Instant meteredUntil) {}
+
     OpenRequest(String id, ResourceRequest request, Optional<Job> job, Instant created) {
         this.id = id;
         this.request = request;
@@ -61,11 +69,8 @@ final class OpenRequest {
         return need.toBuilder().clearDeadline().clearDuration().build().getSerializedSize();
     }
 
-    static Wire.StoredRequest parse(byte[] stored) {
-        return STORED.parse(stored);
-    }
-
-    static OpenRequest restore(String id, Wire.StoredRequest stored) {
+    static Restored restore(String id, byte[] bytes) {
+        StoreWire.StoredRequest stored = STORED.parse(bytes);
         Instant created = Instant.ofEpochMilli(WireValues.millis(stored.getCreated()));
         Optional<Job> job = stored.getJobKind().isEmpty()
                 ? Optional.empty()
@@ -74,11 +79,18 @@ final class OpenRequest {
         open.served = WireValues.millis(stored.getServed());
         open.started = stored.getStarted();
         open.admitted = true;
-        return open;
+        if (stored.getGrant().isEmpty()) {
+            return new Restored(open, Optional.empty());
+        }
+        var grant = new FormerGrant(
+                WireValues.id(stored.getGrant()),
+                WireValues.peer(stored.getProvider()),
+                Instant.ofEpochMilli(WireValues.millis(stored.getMeteredUntil())));
+        return new Restored(open, Optional.of(grant));
     }
 
     void save(MarketPorts.Store store) {
-        Wire.StoredRequest.Builder stored = Wire.StoredRequest.newBuilder()
+        StoreWire.StoredRequest.Builder stored = StoreWire.StoredRequest.newBuilder()
                 .setCreated(created.toEpochMilli())
                 .setNeed(WireValues.write(request, created))
                 .setJobKind(jobKind())
@@ -86,7 +98,9 @@ final class OpenRequest {
                 .setServed(served + (grant == null ? 0 : grant.provenMillis()))
                 .setStarted(started);
         if (grant != null) {
-            stored.setGrant(grant.id).setProvider(WireValues.write(grant.provider));
+            stored.setGrant(grant.id)
+                    .setProvider(WireValues.write(grant.provider))
+                    .setMeteredUntil(grant.meteredUntil().toEpochMilli());
         }
         store.put(PREFIX + id, stored.build().toByteArray());
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
@@ -18,6 +19,7 @@ import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Job;
 import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.support.rate.Backoff;
+import network.mycelium.support.rate.TokenBuckets;
 
 /// The grants that this node provides, from their reservation to their end. Each holds one reservation in the
 /// inventory, and has one timer that ends it.
@@ -36,6 +38,11 @@ final class ProvidedGrants {
     private final Runnable changed;
     private final Penalties unconfirmed;
     private final Penalties unsigned;
+
+    /// A declined reservation is not metered, yet it takes capacity from the other members for a round.
+    private final TokenBuckets<PeerId> declines =
+            new TokenBuckets<>(1, 200, TimeUnit.MILLISECONDS, WireValues.MAX_LIST);
+
     private final SequencedMap<String, Lease> leases = new LinkedHashMap<>();
     private final SequencedMap<String, Tombstone> ended = new LinkedHashMap<>();
     private Amounts held = Amounts.NONE;
@@ -110,6 +117,11 @@ final class ProvidedGrants {
         this.unconfirmed =
                 new Penalties(node.timers, new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(10)), changed);
         this.unsigned = new Penalties(node.timers, new Backoff(Duration.ofMinutes(1), Duration.ofHours(24)), changed);
+    }
+
+    /// What a grant that lasted this long is charged in addition. Each grant takes its capacity for at least one round.
+    static long shortfall(long millis) {
+        return Math.max(0, Broker.ROUND_INTERVAL - millis);
     }
 
     Amounts held() {
@@ -204,6 +216,7 @@ final class ProvidedGrants {
         for (Lease other : List.copyOf(leases.values())) {
             if (other.active && other.requester.equals(lease.requester)) {
                 if (other.request().equals(lease.request())) {
+                    other.meter();
                     end(other, Wire.EndCause.END_CAUSE_LAPSED, "A newer grant serves the request.");
                 } else {
                     total = total.plus(other.amounts);
@@ -215,12 +228,16 @@ final class ProvidedGrants {
         lease.since = node.now();
         lease.renewedAt = node.now();
         lease.publish(Grant.State.ACTIVE, "");
+        audit(lease.requester);
     }
 
     void onRelease(PeerId requester, Wire.Release release) {
         Lease lease = leases.get(release.getGrant());
         if (lease != null && lease.requester.equals(requester)) {
             complete(lease, Wire.EndCause.END_CAUSE_COMPLETED, "", "The requester released the grant.");
+            if (!lease.active && !declines.of(requester, node.now()).tryTake(node.now())) {
+                unconfirmed.add(requester);
+            }
         }
     }
 
@@ -276,19 +293,29 @@ final class ProvidedGrants {
             lease.timer.at(Math.min(now + NodeContext.RETRY, lease.reservedAt + RESERVATION));
         } else if (!lease.active) {
             end(lease, Wire.EndCause.END_CAUSE_LAPSED, "The reservation was not confirmed within 10 s.");
-            if (!node.timers.suspendedSince(lease.reservedAt) && node.isMember(lease.requester)) {
-                unconfirmed.add(lease.requester);
+            if (blockIfAtFault(lease.requester, lease.reservedAt)) {
                 node.report(
                         lease.requester, Misconduct.NOT_CONFIRMED, "It did not confirm the grant " + lease.id + ".");
             }
         } else if (now >= lease.renewedAt + LEASE) {
             end(lease, Wire.EndCause.END_CAUSE_LAPSED, "The grant was not renewed for 25 s.");
+            // This time is not metered, so a requester that never renews would stay first in line.
+            blockIfAtFault(lease.requester, lease.renewedAt);
         } else if (lease.job.isPresent()) {
             String reason = "The job exceeded the request's duration.";
             complete(lease, Wire.EndCause.END_CAUSE_JOB_FAILED, reason, reason);
         } else {
             complete(lease, Wire.EndCause.END_CAUSE_COMPLETED, "", "Its duration passed.");
         }
+    }
+
+    /// A requester is not at fault for its silence if it is unreachable, or if this node was suspended.
+    private boolean blockIfAtFault(PeerId requester, long silentSince) {
+        boolean atFault = !node.timers.suspendedSince(silentSince) && node.isMember(requester);
+        if (atFault) {
+            unconfirmed.add(requester);
+        }
+        return atFault;
     }
 
     private void audit(PeerId requester) {
@@ -309,6 +336,7 @@ final class ProvidedGrants {
         remove(lease, cause, text, Grant.State.COMPLETED, reason);
         if (lease.active) {
             lease.meter();
+            auditor.used(lease.requester, lease.amounts, shortfall(Math.min(lease.duration, node.now() - lease.since)));
             audit(lease.requester);
         }
     }

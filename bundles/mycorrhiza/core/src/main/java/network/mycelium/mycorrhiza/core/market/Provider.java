@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.auction.Offer;
 import network.mycelium.mycorrhiza.core.calendar.Hours;
+import network.mycelium.mycorrhiza.core.market.wire.StoreWire;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.MarketException;
@@ -19,12 +20,17 @@ import network.mycelium.support.protobuf.StrictParser;
 final class Provider {
     static final String KEY = "offer";
 
+    /// In thousandths of the reference.
+    static final int MAX_SPEED = 1_000_000;
+
     /// The inventory reports no changes, so it is read at this interval while others use part of the offer.
     private static final long INVENTORY_POLL = 1_000;
 
-    private static final int MAX_SPEED = 1_000_000;
-    private static final StrictParser<Wire.StoredOffer> STORED =
-            new StrictParser<>(Wire.StoredOffer.getDescriptor(), Wire.StoredOffer.parser());
+    /// The interval while they use none of it.
+    private static final long IDLE_INVENTORY_POLL = 30_000;
+
+    private static final StrictParser<StoreWire.StoredOffer> STORED =
+            new StrictParser<>(StoreWire.StoredOffer.getDescriptor(), StoreWire.StoredOffer.parser());
 
     final OfferPublisher publisher;
     final ReceiptAuditor auditor;
@@ -50,7 +56,7 @@ final class Provider {
     }
 
     void restore(byte[] bytes) {
-        Wire.StoredOffer stored = STORED.parse(bytes);
+        StoreWire.StoredOffer stored = STORED.parse(bytes);
         offer = SignedTerms.sign(WireValues.read(stored.getTerms()), node.ports.envelopes());
         paused = stored.getPaused();
     }
@@ -87,7 +93,7 @@ final class Provider {
     }
 
     private void save() {
-        Wire.StoredOffer stored = Wire.StoredOffer.newBuilder()
+        StoreWire.StoredOffer stored = StoreWire.StoredOffer.newBuilder()
                 .setTerms(WireValues.write(offer.terms()))
                 .setPaused(paused)
                 .build();
@@ -127,9 +133,13 @@ final class Provider {
     void inventoryChanged() {
         if (offer != null && !inUse().equals(announcedInUse)) {
             publisher.offerChanged();
-        } else if (offer != null && !announcedInUse.isEmpty()) {
-            inventoryPoll.after(INVENTORY_POLL);
+        } else if (offer != null) {
+            pollInventoryLater();
         }
+    }
+
+    private void pollInventoryLater() {
+        inventoryPoll.after(announcedInUse.isEmpty() ? IDLE_INVENTORY_POLL : INVENTORY_POLL);
     }
 
     Optional<OfferStatus> view() {
@@ -248,9 +258,7 @@ final class Provider {
             return Optional.empty();
         }
         announcedInUse = inUse();
-        if (!announcedInUse.isEmpty()) {
-            inventoryPoll.after(INVENTORY_POLL);
-        }
+        pollInventoryLater();
         Instant now = node.timers.instant();
         return Optional.of(Wire.OfferState.newBuilder()
                 .setSignedTerms(offer.envelope())

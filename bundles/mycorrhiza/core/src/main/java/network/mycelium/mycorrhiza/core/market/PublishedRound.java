@@ -19,14 +19,19 @@ import network.mycelium.mycorrhiza.core.auction.RoundResult;
 import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
 import network.mycelium.mycorrhiza.core.calendar.Window;
 import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.market.wire.ReportWire;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.protobuf.StrictParser;
 
 /// A broker's round with all its inputs, which any member can repeat. Immutable. In a round, the ID of a request is its
 /// requester's peer ID, a slash, and the requester's own ID for it.
 public final class PublishedRound {
-    private static final StrictParser<Wire.RoundRecord> PARSER =
-            new StrictParser<>(Wire.RoundRecord.getDescriptor(), Wire.RoundRecord.parser());
+    /// Raise it with each change that gives a round another hash, match, value or bound. Otherwise a node of another
+    /// release would accuse a correct broker.
+    private static final int RULES = 1;
+
+    private static final StrictParser<ReportWire.RoundRecord> PARSER =
+            new StrictParser<>(ReportWire.RoundRecord.getDescriptor(), ReportWire.RoundRecord.parser());
 
     private final long number;
     private final RoundInput input;
@@ -114,7 +119,8 @@ public final class PublishedRound {
     /// Encodes the round for another member. Any thread may call it.
     public byte[] toBytes() {
         Instant now = input.now();
-        Wire.RoundRecord.Builder out = Wire.RoundRecord.newBuilder()
+        ReportWire.RoundRecord.Builder out = ReportWire.RoundRecord.newBuilder()
+                .setRules(RULES)
                 .setNumber(number)
                 .setClock(now.toEpochMilli())
                 .setInputHash(inputHash())
@@ -125,24 +131,24 @@ public final class PublishedRound {
             out.addOffers(write(input.offers().get(i), origins.get(i)));
         }
         input.requests()
-                .forEach(request -> out.addRequests(Wire.RoundRequest.newBuilder()
+                .forEach(request -> out.addRequests(ReportWire.RoundRequest.newBuilder()
                         .setId(request.id())
                         .setRequester(WireValues.write(request.requester()))
                         .setNeed(WireValues.write(request.request(), now))
                         .setWaited(age(request.since()))
                         .addAllRefusedBy(WireValues.write(new TreeSet<>(request.refusedBy())))));
         new TreeMap<>(input.usage())
-                .forEach((member, usage) -> out.addUsage(Wire.RoundUsage.newBuilder()
+                .forEach((member, usage) -> out.addUsage(ReportWire.RoundUsage.newBuilder()
                         .setMember(WireValues.write(member))
                         .setUsed(WireValues.write(usage.used()))
                         .setGiven(WireValues.write(usage.given()))
                         .setAge(age(usage.asOf()))));
         new TreeMap<>(input.groups())
-                .forEach((member, group) -> out.addGroups(Wire.RoundGroup.newBuilder()
+                .forEach((member, group) -> out.addGroups(ReportWire.RoundGroup.newBuilder()
                         .setMember(WireValues.write(member))
                         .setGroup(WireValues.write(group))));
         matches()
-                .forEach(match -> out.addMatches(Wire.RoundMatch.newBuilder()
+                .forEach(match -> out.addMatches(ReportWire.RoundMatch.newBuilder()
                         .setId(match.requestId())
                         .setRequester(WireValues.write(match.requester()))
                         .setProvider(WireValues.write(match.provider()))
@@ -151,8 +157,8 @@ public final class PublishedRound {
         return out.build().toByteArray();
     }
 
-    private Wire.RoundOffer write(Offer offer, Origin origin) {
-        return Wire.RoundOffer.newBuilder()
+    private ReportWire.RoundOffer write(Offer offer, Origin origin) {
+        return ReportWire.RoundOffer.newBuilder()
                 .setState(Wire.OfferState.newBuilder()
                         .setSignedTerms(origin.envelope())
                         .setAvailability(WireValues.write(offer.status()))
@@ -173,9 +179,14 @@ public final class PublishedRound {
     /// Decodes a round, and verifies that each provider signed its offer's terms. The caller limits the number of
     /// bytes.
     ///
-    /// @throws IllegalArgumentException if the bytes are not a valid round, or an offer is forged
+    /// @throws IllegalArgumentException if the bytes are not a valid round of this release, or an offer is forged
     public static PublishedRound parse(byte[] bytes, Envelopes envelopes) {
-        Wire.RoundRecord in = PARSER.parse(bytes);
+        ReportWire.RoundRecord in = PARSER.parse(bytes);
+        WireValues.require(
+                in.getRules() == RULES,
+                "The round follows version %s of the rules, and this node has version %s. "
+                                .formatted(in.getRules(), RULES)
+                        + "Check it on a node of the broker's release.");
         Instant now = Instant.ofEpochMilli(WireValues.millis(in.getClock()));
         Map<PeerId, MemberUsage> usage = new HashMap<>();
         in.getUsageList()
@@ -206,7 +217,7 @@ public final class PublishedRound {
         return new PublishedRound(in.getNumber(), input, origins, claim);
     }
 
-    private static Offer read(Wire.RoundOffer in, Instant now, Envelopes envelopes) {
+    private static Offer read(ReportWire.RoundOffer in, Instant now, Envelopes envelopes) {
         SignedTerms signed = SignedTerms.verify(in.getState().getSignedTerms(), envelopes);
         KnownOffer state = KnownOffer.read(signed, in.getState(), now);
         return new Offer(
@@ -219,7 +230,7 @@ public final class PublishedRound {
                 ago(now, in.getSinceMatched()));
     }
 
-    private static WaitingRequest read(Wire.RoundRequest in, Instant now) {
+    private static WaitingRequest read(ReportWire.RoundRequest in, Instant now) {
         return new WaitingRequest(
                 WireValues.reason(in.getId()),
                 WireValues.peer(in.getRequester()),
@@ -228,7 +239,7 @@ public final class PublishedRound {
                 WireValues.peers(in.getRefusedByList()));
     }
 
-    private static Match read(Wire.RoundMatch in, Instant now) {
+    private static Match read(ReportWire.RoundMatch in, Instant now) {
         return new Match(
                 WireValues.reason(in.getId()),
                 WireValues.peer(in.getRequester()),

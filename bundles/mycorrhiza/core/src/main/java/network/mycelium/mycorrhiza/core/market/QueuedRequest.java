@@ -27,6 +27,9 @@ final class QueuedRequest {
 
     Wire.Admission admission;
 
+    /// The check of the offers that decides on its refusal; 0 unless it seemed impossible.
+    long check;
+
     /// The provider that it is assigned to; null while it is in line.
     PeerId assignee;
 

@@ -26,7 +26,7 @@ record Receipt(
         Instant signedAt,
         Wire.SignedReceipt signed) {
     private static final String DOMAIN = "mycelium-market-receipt";
-    private static final int MAX_BYTES = 4096;
+    private static final int MAX_BYTES = 2048;
     private static final StrictParser<Wire.ReceiptBody> BODIES =
             new StrictParser<>(Wire.ReceiptBody.getDescriptor(), Wire.ReceiptBody.parser());
 
@@ -44,7 +44,7 @@ record Receipt(
 
     /// Reads a receipt without checking its signatures.
     static Receipt read(Wire.SignedReceipt signed) {
-        WireValues.require(signed.getSerializedSize() <= MAX_BYTES, "The receipt exceeds 4 KiB.");
+        WireValues.require(signed.getSerializedSize() <= MAX_BYTES, "The receipt exceeds 2 KiB.");
         Wire.ReceiptBody body = BODIES.parse(signed.getBody().toByteArray());
         WireValues.require(body.getSequence() > 0, "Invalid receipt: expected a positive sequence number.");
         return new Receipt(

@@ -1,8 +1,8 @@
 package network.mycelium.mycorrhiza.core.market;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
@@ -17,17 +17,33 @@ final class ReceiptAuditor {
     /// A receipt counts slightly more than it states, so that differences between the two meters do not add up.
     private static final double TOLERANCE = 1.05;
 
+    private static final double ROUNDING = 1e-10;
+
     /// A receipt with an earlier date would let the use decay too soon.
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(6);
 
     private final NodeContext node;
     private final ReceiptBook book;
     private final Consumer<Receipt.Pair> countersigned;
-    private final Map<PeerId, Debt> debts = new HashMap<>();
+    private final SequencedMap<PeerId, Debt> debts = new LinkedHashMap<>(16, 0.75f, true);
 
     private static final class Debt {
         private Consumption unsigned = Consumption.NONE;
         private Amounts mostHeld = Amounts.NONE;
+
+        /// A receipt can overtake the renewal at which this node measures the same use.
+        private Consumption signedAhead = Consumption.NONE;
+
+        Consumption credit() {
+            return Consumption.of(mostHeld, CREDIT);
+        }
+
+        void add(Consumption used, Consumption signed) {
+            Consumption owed = unsigned.plus(used);
+            Consumption paid = signedAhead.plus(signed);
+            unsigned = excess(owed, paid);
+            signedAhead = least(excess(paid, owed), credit());
+        }
     }
 
     ReceiptAuditor(NodeContext node, ReceiptBook book, Consumer<Receipt.Pair> countersigned) {
@@ -38,18 +54,25 @@ final class ReceiptAuditor {
 
     /// Notes the sum of a requester's grants, which determines its credit.
     void holds(PeerId requester, Amounts held) {
-        Debt debt = debts.computeIfAbsent(requester, _ -> new Debt());
+        Debt debt = debtOf(requester);
         debt.mostHeld = debt.mostHeld.plus(held.minus(debt.mostHeld));
     }
 
     void used(PeerId requester, Amounts amounts, long millis) {
+        debtOf(requester).add(Consumption.of(amounts, Duration.ofMillis(millis)), Consumption.NONE);
+    }
+
+    private Debt debtOf(PeerId requester) {
         Debt debt = debts.computeIfAbsent(requester, _ -> new Debt());
-        debt.unsigned = debt.unsigned.plus(Consumption.of(amounts, Duration.ofMillis(millis)));
+        if (debts.size() > ReceiptBook.MAX_PAIRS) {
+            debts.pollFirstEntry();
+        }
+        return debt;
     }
 
     boolean exceedsCredit(PeerId requester) {
         Debt debt = debts.get(requester);
-        return debt != null && !covers(Consumption.of(debt.mostHeld, CREDIT), debt.unsigned);
+        return debt != null && !covers(debt.credit(), debt.unsigned);
     }
 
     void writeOff(PeerId requester) {
@@ -67,11 +90,11 @@ final class ReceiptAuditor {
             }
             receipt.verifyRequester(node.ports.envelopes());
             Consumption added = checkedIncrease(last, receipt);
+            book.add(receipt.countersigned(node.ports.envelopes()));
             Debt debt = debts.get(requester);
             if (debt != null) {
-                debt.unsigned = excess(debt.unsigned, added.times(TOLERANCE));
+                debt.add(Consumption.NONE, added.times(TOLERANCE));
             }
-            book.add(receipt.countersigned(node.ports.envelopes()));
             countersigned.accept(pair);
         }
         node.send(
@@ -88,17 +111,21 @@ final class ReceiptAuditor {
         WireValues.require(
                 receipt.signedAt().isBefore(node.timers.instant().plus(MAX_CLOCK_DIFFERENCE)),
                 "The receipt is dated more than 6 hours ahead. Check the clocks of both nodes.");
-        // Only what enters the recent use counts, since that orders the line.
-        Consumption added = excess(receipt.total(), last.total());
-        Consumption recent = last.recentAt(receipt.signedAt()).plus(added);
+        Consumption earlier = last.recentAt(receipt.signedAt());
         WireValues.require(
-                covers(receipt.recent(), recent.times(0.999_999)), "The receipt understates the recent use.");
+                covers(receipt.recent(), earlier.times(1 - ROUNDING)), "The receipt understates the recent use.");
+        // Only what enters both sums counts. They differ if this node has lost receipts, whose use has since decayed.
+        Consumption added = least(excess(receipt.total(), last.total()), excess(receipt.recent(), earlier));
         boolean backdated = receipt.signedAt().isBefore(node.timers.instant().minus(MAX_CLOCK_DIFFERENCE));
         return backdated ? Consumption.NONE : added;
     }
 
     private static boolean covers(Consumption limit, Consumption use) {
         return excess(use, limit).equals(Consumption.NONE);
+    }
+
+    private static Consumption least(Consumption one, Consumption other) {
+        return excess(one, excess(one, other));
     }
 
     private static Consumption excess(Consumption use, Consumption limit) {

@@ -1,5 +1,6 @@
 package network.mycelium.mycorrhiza.core.market;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +10,9 @@ import network.mycelium.support.protobuf.StrictParser;
 /// The latest receipts that this node signed together with another member. They survive a restart.
 final class ReceiptBook {
     static final String PREFIX = "receipt/";
+
+    /// Enough to be both provider and requester for each of 1,000 members.
+    static final int MAX_PAIRS = 2 * WireValues.MAX_LIST;
 
     private static final StrictParser<Wire.SignedReceipt> STORED =
             new StrictParser<>(Wire.SignedReceipt.getDescriptor(), Wire.SignedReceipt.parser());
@@ -38,9 +42,19 @@ final class ReceiptBook {
         Receipt.Pair pair = receipt.pair();
         if (receipt.supersedes(latest(pair))) {
             receipts.put(pair, receipt);
-            store.put(
-                    PREFIX + pair.provider() + "/" + pair.requester(),
-                    receipt.signed().toByteArray());
+            store.put(key(pair), receipt.signed().toByteArray());
         }
+        if (receipts.size() > MAX_PAIRS) {
+            Receipt oldest = receipts.values().stream()
+                    .filter(other -> !other.pair().equals(pair))
+                    .min(Comparator.comparing(Receipt::signedAt))
+                    .orElseThrow();
+            receipts.remove(oldest.pair());
+            store.remove(key(oldest.pair()));
+        }
+    }
+
+    private static String key(Receipt.Pair pair) {
+        return PREFIX + pair.provider() + "/" + pair.requester();
     }
 }

@@ -1,8 +1,8 @@
 package network.mycelium.mycorrhiza.core.market;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
@@ -16,9 +16,12 @@ final class ReceiptSigner {
 
     private static final int MAX_SENDS = 5;
 
+    /// A proposal that is dated further ahead was signed with a wrong clock, and its provider has refused it.
+    private static final Duration MISDATED = Duration.ofHours(12);
+
     private final NodeContext node;
     private final ReceiptBook book;
-    private final Map<PeerId, Account> accounts = new HashMap<>();
+    private final SequencedMap<PeerId, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
     private record Use(Consumption consumption, long millis) {
         static final Use NONE = new Use(Consumption.NONE, 0);
@@ -42,6 +45,11 @@ final class ReceiptSigner {
         }
 
         void send() {
+            if (proposal != null
+                    && proposal.signedAt().isAfter(node.timers.instant().plus(MISDATED))) {
+                unsigned = unsigned.plus(proposed);
+                proposal = null;
+            }
             if (proposal == null) {
                 proposed = unsigned;
                 unsigned = Use.NONE;
@@ -69,9 +77,22 @@ final class ReceiptSigner {
     }
 
     void used(PeerId provider, Amounts amounts, long millis) {
+        if (millis == 0) {
+            return;
+        }
         Account account = accounts.computeIfAbsent(provider, Account::new);
+        if (accounts.size() > WireValues.MAX_LIST) {
+            accounts.pollFirstEntry().getValue().timer.cancel();
+        }
         account.unsigned = account.unsigned.plus(new Use(Consumption.of(amounts, Duration.ofMillis(millis)), millis));
         account.schedule();
+    }
+
+    /// Sends the remaining use at once, because the node stops.
+    void flush() {
+        accounts.values().stream()
+                .filter(account -> account.unsigned.millis() > 0)
+                .forEach(Account::send);
     }
 
     void onCountersigned(PeerId provider, Wire.SignedReceipt signed) {

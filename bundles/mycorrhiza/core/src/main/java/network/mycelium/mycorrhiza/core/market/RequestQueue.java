@@ -91,7 +91,7 @@ final class RequestQueue {
             queue.avoided = avoided;
             changed.run();
         }
-        for (Wire.Ask withdrawn : demand.getWithdrawnList()) {
+        for (Wire.Withdrawal withdrawn : demand.getWithdrawnList()) {
             QueuedRequest known = queue.requests.get(withdrawn.getId());
             if (known != null && (withdrawn.getAttempt() == 0 || withdrawn.getAttempt() >= known.attempt)) {
                 queue.remove(known.id);
@@ -127,6 +127,21 @@ final class RequestQueue {
 
     Collection<MemberQueue> queues() {
         return queues.values();
+    }
+
+    /// The requests for a round. If there are too many, each member has an equal part for its oldest ones.
+    Map<String, QueuedRequest> line(int limit) {
+        int total = queues.values().stream()
+                .mapToInt(queue -> queue.requests.size())
+                .sum();
+        int part = total <= limit ? limit : Math.max(1, limit / queues.size());
+        Map<String, QueuedRequest> line = new LinkedHashMap<>();
+        queues.values().stream()
+                .flatMap(queue -> queue.requests.values().stream()
+                        .filter(QueuedRequest::isInLine)
+                        .limit(part))
+                .forEach(request -> line.put(request.key, request));
+        return line;
     }
 
     Stream<QueuedRequest> requests() {

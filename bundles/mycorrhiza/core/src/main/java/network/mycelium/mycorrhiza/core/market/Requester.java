@@ -46,16 +46,22 @@ final class Requester implements HeldGrant.Listener {
     }
 
     /// Queues the stored requests again, the oldest first.
-    void restore(Map<String, Wire.StoredRequest> stored) {
-        stored.entrySet().stream()
-                .sorted(Comparator.comparingLong(entry -> entry.getValue().getCreated()))
-                .forEach(entry -> {
-                    Wire.StoredRequest request = entry.getValue();
-                    if (!request.getGrant().isEmpty()) {
-                        release(WireValues.peer(request.getProvider()), request.getGrant());
-                    }
-                    add(OpenRequest.restore(entry.getKey(), request));
+    void restore(List<OpenRequest.Restored> stored) {
+        stored.stream()
+                .sorted(Comparator.comparing(one -> one.request().created))
+                .forEach(one -> {
+                    one.grant().ifPresent(grant -> settle(one.request(), grant));
+                    add(one.request());
                 });
+    }
+
+    /// The provider has metered the grant since the crash, and would count that use as unsigned.
+    private void settle(OpenRequest request, OpenRequest.FormerGrant grant) {
+        release(grant.provider(), grant.id());
+        long unsigned = node.now() - node.timers.time(grant.meteredUntil());
+        long limit = Math.min(ProvidedGrants.LEASE, request.remaining());
+        signer.used(grant.provider(), request.request.amounts(), Math.clamp(unsigned, 0, limit));
+        request.save(node.ports.store());
     }
 
     RequestStatus submit(ResourceRequest request, Optional<Job> job) throws MarketException {
@@ -144,6 +150,7 @@ final class Requester implements HeldGrant.Listener {
                 request.save(node.ports.store());
             }
         }
+        signer.flush();
     }
 
     void onStanding(PeerId broker, Wire.Standing standing) {
@@ -250,7 +257,10 @@ final class Requester implements HeldGrant.Listener {
         } else if (completed && served >= grant.duration - grant.duration / 1000 - END_TOLERANCE) {
             finish(request, RequestStatus.State.COMPLETED, "Its duration passed.", Optional.empty());
         } else {
-            if (end.getCause() != Wire.EndCause.END_CAUSE_RECLAIMED) {
+            if (end.getCause() == Wire.EndCause.END_CAUSE_RECLAIMED || end.getCause() == Wire.EndCause.UNRECOGNIZED) {
+                // The owner may do this. A cheap provider that always does would otherwise keep the request forever.
+                demand.avoided.add(provider);
+            } else {
                 blame(grant);
             }
             requeue(request, served, text.isEmpty() ? "The provider ended the grant early." : text);
@@ -268,6 +278,7 @@ final class Requester implements HeldGrant.Listener {
 
     @Override
     public void elapsed(OpenRequest request) {
+        release(request.grant.provider, request.grant.id);
         finish(request, RequestStatus.State.COMPLETED, "Its duration passed.", Optional.empty());
     }
 

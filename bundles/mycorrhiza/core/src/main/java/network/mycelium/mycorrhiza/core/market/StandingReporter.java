@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.mycorrhiza.core.auction.Auction;
 import network.mycelium.mycorrhiza.core.auction.Explanation;
 import network.mycelium.mycorrhiza.core.auction.Offer;
-import network.mycelium.mycorrhiza.core.auction.RoundInput;
 import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
@@ -20,6 +19,8 @@ final class StandingReporter {
     /// Changes are pushed for the oldest requests of each member. Its polls refresh the others.
     private static final int PUSHED = 16;
 
+    private static final int BATCH_BYTES = 256 << 10;
+
     private final NodeContext node;
     private final OfferBook book;
     private final List<KnownOffer> offers;
@@ -27,6 +28,7 @@ final class StandingReporter {
     private final Function<QueuedRequest, WaitingRequest> waiting;
     private final Map<String, Integer> places;
     private final boolean heardAll;
+    private final long answeredCheck;
     private final Map<Question, Explanation> explanations = new HashMap<>();
 
     /// What an explanation depends on. A flood consists of equal requests.
@@ -48,12 +50,14 @@ final class StandingReporter {
         this.waiting = waiting;
         this.places = places;
         this.heardAll = book.heardAll();
+        this.answeredCheck = book.answeredCheck();
     }
 
     /// @param changes whether to report changes too, and not only what the member expects
     void report(RequestQueue.MemberQueue queue, boolean changes) {
         Wire.Standing.Builder standing = Wire.Standing.newBuilder();
         int index = 0;
+        int bytes = 0;
         for (QueuedRequest request : queue.requests.values()) {
             boolean undecided = heardAll && request.admission == Wire.Admission.ADMISSION_PENDING;
             if (request.reported == null || undecided || (changes && index < PUSHED)) {
@@ -61,7 +65,13 @@ final class StandingReporter {
                 if (!place.equals(request.reported)) {
                     request.reported = place;
                     standing.addPlaces(place);
+                    bytes += place.getSerializedSize();
                 }
+            }
+            if (bytes > BATCH_BYTES) {
+                node.send(queue.member, NodeContext.message().setStanding(standing.build()));
+                standing.clear();
+                bytes = 0;
             }
             index++;
         }
@@ -72,9 +82,7 @@ final class StandingReporter {
 
     private Wire.Place place(QueuedRequest request) {
         if (heardAll && request.admission == Wire.Admission.ADMISSION_PENDING) {
-            request.admission = !request.matchedBefore && isImpossible(request)
-                    ? Wire.Admission.ADMISSION_REFUSED
-                    : Wire.Admission.ADMISSION_ADMITTED;
+            decide(request);
         }
         return Wire.Place.newBuilder()
                 .setId(request.id)
@@ -85,15 +93,27 @@ final class StandingReporter {
                 .build();
     }
 
+    /// An offer can be on its way, so a refusal waits until every member has stated its offer after the request came.
+    private void decide(QueuedRequest request) {
+        if (request.matchedBefore || !isImpossible(request)) {
+            request.admission = Wire.Admission.ADMISSION_ADMITTED;
+        } else if (request.check == 0) {
+            request.check = book.requestCheck();
+        } else if (answeredCheck >= request.check) {
+            request.admission = Wire.Admission.ADMISSION_REFUSED;
+        }
+    }
+
     private boolean isImpossible(QueuedRequest request) {
         if (!explain(request).impossible()) {
             return false;
         }
-        List<Offer> departed = book.departed().stream()
-                .filter(offer -> offer.runs(request.jobKind))
+        // A member may return, and a provider may load the job's executor.
+        List<Offer> others = Stream.concat(
+                        book.departed().stream(), offers.stream().filter(offer -> !offer.runs(request.jobKind)))
                 .map(offer -> Offer.of(offer.signed().provider(), offer.signed().terms()))
                 .toList();
-        return departed.isEmpty() || why(waiting.apply(request), departed).impossible();
+        return others.isEmpty() || why(waiting.apply(request), others).impossible();
     }
 
     private String reason(QueuedRequest request) {
@@ -126,7 +146,6 @@ final class StandingReporter {
     }
 
     private Explanation why(WaitingRequest request, List<Offer> among) {
-        return Auction.why(
-                new RoundInput(node.timers.instant(), among, List.of(request), Map.of(), Map.of()), request.id());
+        return Explanation.of(request, among, node.timers.instant());
     }
 }

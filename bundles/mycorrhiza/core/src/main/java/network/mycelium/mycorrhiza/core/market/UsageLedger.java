@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
@@ -14,11 +16,12 @@ import network.mycelium.mycorrhiza.core.market.wire.Wire;
 
 /// The latest receipt of each pair of members, from which a broker computes fair shares.
 final class UsageLedger {
-    /// A member can invent partners, so the pairs that it adds are limited.
-    private static final int MAX_PAIRS_OF_MEMBER = 2 * WireValues.MAX_LIST;
+    /// Above this limit, the pair whose receipt changed least recently is dropped.
+    private static final int MAX_PAIRS = 50_000;
 
     private final NodeContext node;
     private final Map<PeerId, Map<Receipt.Pair, Receipt>> byMember = new HashMap<>();
+    private final SequencedSet<Receipt.Pair> pairs = new LinkedHashSet<>();
     private final Map<PeerId, MemberUsage> sums = new HashMap<>();
 
     UsageLedger(NodeContext node) {
@@ -31,7 +34,8 @@ final class UsageLedger {
         Receipt.Pair pair = receipt.pair();
         WireValues.require(pair.includes(sender), "The receipt is for other members.");
         Receipt known = receiptsOf(sender).get(pair);
-        if (known == null ? receiptsOf(sender).size() >= MAX_PAIRS_OF_MEMBER : !receipt.supersedes(known)) {
+        // A member can invent partners, so the pairs that it adds are limited.
+        if (known == null ? receiptsOf(sender).size() >= ReceiptBook.MAX_PAIRS : !receipt.supersedes(known)) {
             return true;
         }
         if (!node.mayVerify(sender, 2)) {
@@ -42,7 +46,21 @@ final class UsageLedger {
             byMember.computeIfAbsent(member, _ -> new LinkedHashMap<>()).put(pair, receipt);
             sums.remove(member);
         }
+        pairs.addLast(pair);
+        if (pairs.size() > MAX_PAIRS) {
+            forget(pairs.removeFirst());
+        }
         return true;
+    }
+
+    private void forget(Receipt.Pair pair) {
+        for (PeerId member : List.of(pair.provider(), pair.requester())) {
+            byMember.computeIfPresent(member, (_, receipts) -> {
+                receipts.remove(pair);
+                return receipts.isEmpty() ? null : receipts;
+            });
+            sums.remove(member);
+        }
     }
 
     /// The recent use of the live members that have any.

@@ -9,7 +9,8 @@ import network.mycelium.libp2p.PeerId;
 /// Signs with a checksum, which is fast and reveals any change. An envelope is: checksum, signer, payload.
 record FakeEnvelopes(PeerId self) implements Envelopes {
     static FakeEnvelopes of(int number) {
-        return new FakeEnvelopes(PeerId.ofPublicKey(new byte[] {(byte) number, (byte) (number >> 8)}));
+        return new FakeEnvelopes(PeerId.ofPublicKey(
+                ByteBuffer.allocate(Long.BYTES).putLong(number).array()));
     }
 
     @Override

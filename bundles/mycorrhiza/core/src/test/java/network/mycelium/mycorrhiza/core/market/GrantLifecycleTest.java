@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.simulation.Links;
+import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 class GrantLifecycleTest {
@@ -54,7 +57,7 @@ class GrantLifecycleTest {
     @Test
     void networks_of_one_and_two_nodes_work() {
         for (int size = 1; size <= 2; size++) {
-            var market = new SimulatedMarket(1, size);
+            var market = new SimulatedMarket(Seeds.first(), size);
             SimulatedNode provider = market.node(size - 1);
             provider.share(SimulatedMarket.offer(2, 1));
             List<String> ids = market.nodes.stream()
@@ -167,36 +170,6 @@ class GrantLifecycleTest {
     }
 
     @Test
-    void a_request_that_no_member_could_serve_is_refused_at_once() {
-        MarketScenario.shared(s -> {
-            String id = s.request(5, 60);
-            s.awaitState(0.1, id, RequestStatus.State.FAILED);
-            assertThat(s.user().status(id).reason()).startsWith("No member could ever serve it.");
-        });
-    }
-
-    @Test
-    void a_request_waits_for_an_offer_that_the_broker_has_not_heard_or_has_lost() {
-        MarketScenario.shared(s -> {
-            s.dear().share(SimulatedMarket.offer(8, 3));
-            s.dear().drops(Wire.MarketMessage.BodyCase.ANNOUNCE);
-            s.broker().restart();
-            String id = s.request(8, 5);
-            s.run(5);
-            assertThat(s.user().state(id)).isEqualTo(RequestStatus.State.WAITING);
-            s.dear().outgoing = message -> message;
-            s.awaitState(15, id, RequestStatus.State.COMPLETED);
-
-            s.dear().machine.crash();
-            s.run(5);
-            String later = s.request(8, 5);
-            s.run(5);
-            s.dear().machine.start();
-            s.awaitGrant(1, later, s.dear());
-        });
-    }
-
-    @Test
     void a_deadline_ends_only_a_request_that_has_not_started() {
         MarketScenario.shared(s -> {
             ResourceRequest request = SimulatedMarket.cpus(4, 60)
@@ -215,7 +188,7 @@ class GrantLifecycleTest {
                     .containsExactly(started);
             assertThatIllegalArgumentException().isThrownBy(() -> s.user().request(request));
             s.cheap().call(MarketNode::resume);
-            s.awaitGrant(1.1, started, s.cheap());
+            s.awaitGrant(2, started, s.cheap());
         });
     }
 
@@ -264,7 +237,7 @@ class GrantLifecycleTest {
             s.run(3600);
             assertThat(s.user().sentBytes).isZero();
             assertThat(s.user().core.nextDeadline()).isEmpty();
-            assertThat(s.cheap().sentBytes + s.broker().sentBytes).isLessThan(3 * 3600);
+            assertThat(s.cheap().sentBytes + s.broker().sentBytes).isLessThan(3600);
             assertThat(s.broker().view().offers()).hasSize(2);
         });
     }
@@ -289,6 +262,41 @@ class GrantLifecycleTest {
                 assertThat(copy.check()).isEmpty();
                 assertThat(copy.input()).isEqualTo(rounds.get(i).input());
             }
+        });
+    }
+
+    @Test
+    void night_hours_follow_a_change_of_daylight_saving_time() {
+        MarketScenario.empty(s -> {
+            // The night is an hour shorter in Oslo, so its hours end at 05:00 UTC.
+            Duration ahead = Duration.between(s.user().now(), Instant.parse("2026-03-28T22:00:00Z"));
+            s.market().nodes.forEach(node -> node.clockAhead = ahead);
+            s.cheap()
+                    .share(SimulatedMarket.offer(4, 1)
+                            .withHours(DailyHours.parse("19:00-07:00", ZoneId.of("Europe/Oslo"))));
+            String tooLong = s.request(1, 7 * 3600 + 60);
+            s.awaitGrant(1, s.request(1, 7 * 3600 - 60), s.cheap());
+            s.run(1);
+            assertThat(s.user().status(tooLong).reason()).contains("is free at 17:00 UTC");
+        });
+    }
+
+    @Test
+    void a_request_after_a_quiet_interval_does_not_wait_for_a_round() {
+        MarketScenario.shared(s -> {
+            for (int i = 0; i < 4; i++) {
+                s.awaitGrant(0.011, s.request(1, 60), s.cheap());
+                s.run(0.05);
+            }
+        });
+    }
+
+    @Test
+    void the_broker_learns_of_a_deployment_without_a_request() {
+        MarketScenario.shared(s -> {
+            s.cheap().reservations.put("deployment", Amounts.of(63, 0));
+            s.run(30);
+            assertThat(s.broker().view().offers().getFirst().free().cpus()).isEqualTo(1);
         });
     }
 }

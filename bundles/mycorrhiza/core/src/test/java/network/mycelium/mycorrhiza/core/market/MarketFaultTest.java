@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
+import network.mycelium.mycorrhiza.market.Job;
 import network.mycelium.mycorrhiza.market.OfferStatus;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import org.junit.jupiter.api.Test;
@@ -242,5 +245,107 @@ class MarketFaultTest {
                 assertThat(s.reports()).isEmpty();
             });
         }
+    }
+
+    @Test
+    void a_requester_that_crashes_repeatedly_signs_for_all_its_use() {
+        MarketScenario.shared(s -> {
+            String id = s.granted(1000);
+            for (int crash = 0; crash < 5; crash++) {
+                s.run(19);
+                s.user().machine.crash();
+                s.run(14);
+                s.user().machine.start();
+                s.awaitGrant(2, id, s.cheap());
+            }
+            s.run(5);
+            s.user().call(MarketNode::stop);
+            s.run(1);
+            assertThat(s.usedSeconds(s.broker())).isCloseTo(5 * 33 + 5, within(2.0));
+            assertThat(s.cheap().reservations).isEmpty();
+            assertThat(s.reports()).isEmpty();
+        });
+    }
+
+    @Test
+    void corrupt_entries_of_the_store_are_removed_and_unknown_ones_stay() {
+        MarketScenario.shared(s -> {
+            String id = s.granted(100);
+            List<String> corrupt = List.of(Provider.KEY, ReceiptBook.PREFIX + "a/b", OpenRequest.PREFIX + "r-1");
+            corrupt.forEach(key -> s.user().stored.put(key, new byte[] {0x12, 0x7f}));
+            s.user().stored.put("future", new byte[] {1});
+            s.user().restart();
+            assertThat(s.user().core.corruptEntries()).hasSize(3).anyMatch(entry -> entry.startsWith("offer: Invalid"));
+            assertThat(s.user().stored).containsOnlyKeys("future", OpenRequest.PREFIX + id);
+            s.awaitGrant(0.5, id, s.cheap());
+        });
+    }
+
+    @Test
+    void a_provider_that_always_takes_its_capacity_back_is_passed_over() {
+        MarketScenario.shared(s -> {
+            String id = s.granted(100);
+            s.cheap().call(MarketNode::pause);
+            s.cheap().call(MarketNode::resume);
+            s.awaitGrant(0.2, id, s.dear());
+            assertThat(s.reports()).isEmpty();
+        });
+    }
+
+    @Test
+    void a_provider_that_never_ends_a_job_loses_it() {
+        MarketScenario.shared(s -> {
+            List.of(s.cheap(), s.dear()).forEach(node -> node.call(core -> core.setJobKinds(Set.of("sum"))));
+            s.run(0.1);
+            s.cheap().drops(Wire.MarketMessage.BodyCase.ENDED);
+            s.user().outgoing = message -> {
+                Wire.Renew renew = message.getRenew();
+                if (renew.getNumber() > 0) {
+                    Wire.Renewed.Builder renewed = Wire.Renewed.newBuilder()
+                            .setGrant(renew.getGrant())
+                            .setRequest(renew.getRequest())
+                            .setNumber(renew.getNumber());
+                    s.market()
+                            .simulation
+                            .after(
+                                    1000,
+                                    () -> s.user()
+                                            .receive(
+                                                    s.cheap().peer,
+                                                    NodeContext.message().setRenewed(renewed)));
+                }
+                return message;
+            };
+            String id = s.user().request(SimulatedMarket.cpus(1, 30), Optional.of(new Job("sum", "")));
+            s.awaitGrant(0.2, id, s.cheap());
+            s.awaitGrant(51, id, s.dear());
+        });
+    }
+
+    @Test
+    void waiting_requests_return_to_the_first_broker() {
+        MarketScenario.shared(s -> {
+            s.broker().ignores = (_, message) -> message.hasDemand();
+            IntStream.range(0, 3).forEach(_ -> s.request(4, 1000));
+            s.run(5);
+            s.broker().ignores = (_, _) -> false;
+            assertThat(s.cheap().view().queue()).hasSize(1);
+            s.run(60);
+            assertThat(s.broker().view().queue()).hasSize(1);
+        });
+    }
+
+    @Test
+    void a_broker_sleeps_and_serves_again_when_it_wakes() {
+        MarketScenario.shared(s -> {
+            s.broker().machine.pause();
+            s.awaitGrant(5, s.request(4, 60), s.cheap());
+            s.run(1000);
+            s.broker().machine.resume();
+            s.run(2);
+            s.granted(60);
+            assertThat(s.user().core.broker()).contains(s.broker().peer);
+            assertThat(s.usedSeconds(s.broker())).isCloseTo(60, within(0.1));
+        });
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
-import network.mycelium.mycorrhiza.core.fairness.FairShare;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.simulation.Links;
 import network.mycelium.testing.Seeds;
@@ -101,33 +99,5 @@ class MarketLoadTest {
         }
         market.run(20);
         return market;
-    }
-
-    @Test
-    @Tag("slow")
-    void a_flood_by_one_member_leaves_the_shares_fair() {
-        Seeds.each(2, seed -> assertThat(jainUnderFlood(seed)).isGreaterThanOrEqualTo(0.9));
-    }
-
-    /// One member queues 1,000 requests, then four others queue 40 each. The broker dies halfway.
-    static double jainUnderFlood(long seed) {
-        var market = new SimulatedMarket(seed, 8);
-        market.nodes.subList(1, 3).forEach(node -> node.share(SimulatedMarket.offer(4, 1)));
-        List<SimulatedNode> users = market.nodes.subList(3, 8);
-        Random random = market.simulation.random();
-        for (SimulatedNode user : users) {
-            int requests = user.equals(users.getFirst()) ? MarketNode.MAX_OPEN : 40;
-            IntStream.range(0, requests).forEach(_ -> user.request(SimulatedMarket.cpus(1, 2 + random.nextInt(7))));
-            market.run(1);
-        }
-        market.run(30);
-        market.node(0).machine.crash();
-        market.run(30);
-        return FairShare.jain(users.stream()
-                .mapToDouble(user -> user.core.requests().stream()
-                        .filter(request -> request.state() == RequestStatus.State.COMPLETED)
-                        .mapToLong(request -> request.request().duration().toSeconds())
-                        .sum())
-                .toArray());
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,25 +35,32 @@ class MarketMessagesTest {
             first.putIfAbsent(message.getBodyCase(), message);
             return message;
         });
-        market.node(2).request(SimulatedMarket.cpus(2, 60));
+        String id = market.node(2).request(SimulatedMarket.cpus(2, 60));
         market.run(11);
         VectorPage.check(
                 "market.md",
                 Map.of(
-                        "demand", first.get(Wire.MarketMessage.BodyCase.DEMAND).toByteArray(),
-                        "assign", first.get(Wire.MarketMessage.BodyCase.ASSIGN).toByteArray(),
-                        "confirm", first.get(Wire.MarketMessage.BodyCase.RENEW).toByteArray(),
+                        "demand",
+                        first.get(Wire.MarketMessage.BodyCase.DEMAND).toByteArray(),
+                        "assign",
+                        first.get(Wire.MarketMessage.BodyCase.ASSIGN).toByteArray(),
+                        "confirm",
+                        first.get(Wire.MarketMessage.BodyCase.RENEW).toByteArray(),
+                        "stored",
+                        market.node(2).stored.get(OpenRequest.PREFIX + id),
                         "receipt",
-                                first.get(Wire.MarketMessage.BodyCase.RECEIPT)
-                                        .getReceipt()
-                                        .getBody()
-                                        .toByteArray()));
+                        first.get(Wire.MarketMessage.BodyCase.RECEIPT)
+                                .getReceipt()
+                                .getBody()
+                                .toByteArray()));
     }
 
     @Test
     void the_schema_follows_the_conventions() {
-        assertThat(Schema.of("mycelium/mycorrhiza/v1/market.proto").objections())
-                .isEmpty();
+        for (String name : List.of("market", "market_report", "market_store")) {
+            assertThat(Schema.of("mycelium/mycorrhiza/v1/" + name + ".proto").objections())
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -88,7 +88,7 @@ final class SimulatedMarket {
                 seen[other.number] = simulation.nowMillis();
             }
             if (other.equals(observer) || simulation.nowMillis() - seen[other.number] < DETECTION) {
-                members.add(MarketMember.of(other.peer, "node" + other.number));
+                members.add(other.asMember());
             }
         }
         if (observer.machine.isUp()) {

@@ -42,6 +42,7 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
     final List<Report> reports = new ArrayList<>();
 
     MarketNode core;
+    PeerId group;
     Amounts capacity = Amounts.of(64, 65_536);
     Duration clockAhead = Duration.ZERO;
     long sentBytes;
@@ -53,6 +54,7 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
     Runnable onReserve = () -> {};
 
     private final SimulatedMarket market;
+    private final String name;
     private final Map<String, String> heldGrants = new HashMap<>();
     private List<MarketMember> members = List.of();
     private long wakeAt;
@@ -60,8 +62,10 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
     SimulatedNode(SimulatedMarket market, int number) {
         this.market = market;
         this.number = number;
+        this.name = "node" + number;
         this.envelopes = FakeEnvelopes.of(number);
         this.peer = envelopes.self();
+        this.group = peer;
         this.machine = new Machine(market.simulation, number, this::boot, reservations::clear);
     }
 
@@ -121,6 +125,20 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
 
     void drops(Wire.MarketMessage.BodyCase body) {
         outgoing = message -> message.getBodyCase() == body ? null : message;
+    }
+
+    /// Returns a list that receives all further messages of this node.
+    List<Wire.MarketMessage> recordMessages() {
+        List<Wire.MarketMessage> sent = new ArrayList<>();
+        outgoing = message -> {
+            sent.add(message);
+            return message;
+        };
+        return sent;
+    }
+
+    MarketMember asMember() {
+        return new MarketMember(peer, name, group);
     }
 
     void restart() {
