@@ -171,7 +171,16 @@ public final class JdbiDatabase implements Database, BackupSource {
 
     /// On a thread that nobody interrupts: H2 may keep its file locked after an interrupted start.
     private static void openFile(Jdbi database) {
-        Uninterruptible.run("database-open", () -> database.open().close());
+        Uninterruptible.run("database-open", () -> database.useHandle(JdbiDatabase::loadExceptions));
+    }
+
+    /// H2 stores an exception in a static field when it first loads this class. On a caller's thread, the stack trace
+    /// would keep the caller's bundle in memory after it is unloaded.
+    private static void loadExceptions(Handle handle) throws ClassNotFoundException {
+        Class.forName(
+                "org.h2.message.DbException",
+                true,
+                handle.getConnection().getClass().getClassLoader());
     }
 
     private DataSource dataSource(BundleContext context, Config config) throws SQLException {
