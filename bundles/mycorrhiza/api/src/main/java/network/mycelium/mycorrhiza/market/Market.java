@@ -11,6 +11,9 @@ import org.osgi.annotation.versioning.ProviderType;
 ///
 /// Terms, the paused state and open requests survive a restart. Grants do not: their requests wait again.
 ///
+/// The market moves the three [types][ResourceType] whose mechanism is a grant. The other five are knowledge records,
+/// which the service `Propagation` of the component `mesh` sends and fetches.
+///
 /// ```java
 /// String id = market.request(ResourceRequest.of(Amounts.of(4, 8192), Duration.ofHours(2))).id();
 /// Grant grant = market.awaitGrant(id, Duration.ofMinutes(5));

@@ -15,7 +15,6 @@ import network.mycelium.mycorrhiza.core.forecast.DemandForecaster;
 import network.mycelium.mycorrhiza.core.forecast.DemandHistory;
 import network.mycelium.mycorrhiza.core.forecast.Prediction;
 import network.mycelium.mycorrhiza.core.market.PublishedRound;
-import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.MarketException;
 import network.mycelium.mycorrhiza.market.ResourceType;
 import network.mycelium.node.command.Access;
@@ -34,9 +33,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// The commands that check a round and analyse the grant logs.
 @Component(service = CommandGroup.class)
 public final class AnalysisCommands extends MarketCommandGroup {
-    private static final List<ResourceType> TYPES =
-            List.of(ResourceType.COMPUTATIONAL_POWER, ResourceType.MEMORY_CAPACITY, ResourceType.PROCESSING_QUEUE);
-
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile NodeMarket running;
 
@@ -55,8 +51,8 @@ public final class AnalysisCommands extends MarketCommandGroup {
                                 ValueType.integer(1, Long.MAX_VALUE),
                                 "The number of the round; the default is the latest with a match")
                         .access(Access.READ_ONLY)
-                        .answers(
-                                "{round:integer, offers:integer, requests:integer, matches:integer, value:integer, bound:integer, provenRatio:number, inputHash}")
+                        .answers("{round:integer, offers:integer, requests:integer, matches:integer,"
+                                + " value:integer, bound:integer, provenRatio:number, inputHash}")
                         .example("12")
                         .runs(this::checkRound),
                 Command.named("flows", "Show who gave capacity to whom")
@@ -67,8 +63,10 @@ public final class AnalysisCommands extends MarketCommandGroup {
                                         .orElse("24h"),
                                 "How far to look back")
                         .access(Access.READ_ONLY)
-                        .answers(
-                                "{total_transfers:integer, most_active_pairs:records, resource_type_distribution:records, transfer_efficiency:number?, bottleneck_nodes:records, optimal_routing_percentage:number?, missing_logs:texts}")
+                        .answers("{total_transfers:integer, most_active_pairs:records,"
+                                + " resource_type_distribution:records, transfer_efficiency:number?,"
+                                + " bottleneck_nodes:records,"
+                                + " optimal_routing_percentage:number?, missing_logs:texts}")
                         .example("--window 7d")
                         .runs(this::flows),
                 Command.named("predict", "Show a forecast of the granted capacity, with each method's past error")
@@ -114,19 +112,9 @@ public final class AnalysisCommands extends MarketCommandGroup {
                 facts);
     }
 
-    /// The quantity of a type in the type's unit. A grant can include several types.
-    private static double quantity(ResourceType type, Amounts amounts) {
-        return switch (type) {
-            case COMPUTATIONAL_POWER -> amounts.cpus();
-            case MEMORY_CAPACITY -> (amounts.memoryBytes() + amounts.diskBytes()) / (double) (1 << 20);
-            default -> (double) amounts.slots();
-        };
-    }
-
     private Transfer transfer(MarketQueries.PastGrant grant) {
-        List<String> types = TYPES.stream()
-                .filter(type -> quantity(type, grant.amounts()) > 0
-                        || type == grant.amounts().type())
+        List<String> types = ResourceTypes.GRANTED.stream()
+                .filter(type -> ResourceTypes.includes(type, grant.amounts()))
                 .map(ResourceType::key)
                 .toList();
         Transfer.Outcome outcome = switch (grant.state()) {
@@ -194,12 +182,17 @@ public final class AnalysisCommands extends MarketCommandGroup {
     private Shown predict(Arguments a) {
         int horizon = a.number("--horizon");
         long now = market().services.clock().millis();
-        List<DemandHistory> histories = TYPES.stream()
+        List<DemandHistory> histories = ResourceTypes.GRANTED.stream()
                 .map(_ -> new DemandHistory(now - MarketStore.RETENTION.toMillis(), now))
                 .toList();
         MarketQueries.Coverage coverage = market().queries.readLogs(now, MarketStore.RETENTION, grant -> {
-            for (int i = 0; i < TYPES.size(); i++) {
-                histories.get(i).add(grant.began(), grant.ended(), quantity(TYPES.get(i), grant.amounts()));
+            for (int i = 0; i < ResourceTypes.GRANTED.size(); i++) {
+                histories
+                        .get(i)
+                        .add(
+                                grant.began(),
+                                grant.ended(),
+                                ResourceTypes.quantity(ResourceTypes.GRANTED.get(i), grant.amounts()));
             }
         });
         int recorded = (int) Math.min(
@@ -207,15 +200,15 @@ public final class AnalysisCommands extends MarketCommandGroup {
                 Duration.ofMillis(now - coverage.since()).toHours());
         Table table = Table.of("type", "unit", "method", "demand", "past_error", "past_error_percent");
         Optional<String> reason = Optional.empty();
-        for (int i = 0; i < TYPES.size(); i++) {
+        for (int i = 0; i < ResourceTypes.GRANTED.size(); i++) {
             double[] hours = histories.get(i).hourly();
             switch (DemandForecaster.predict(
                     Arrays.copyOfRange(hours, hours.length - recorded, hours.length), horizon)) {
                 case Prediction.TooLittleHistory little -> reason = Optional.of(little.reason());
                 case Prediction.Forecast forecast -> {
-                    add(table, TYPES.get(i), "formula", forecast.formula());
-                    add(table, TYPES.get(i), "seasonal naive", forecast.seasonalNaive());
-                    add(table, TYPES.get(i), "last value", forecast.lastValue());
+                    add(table, ResourceTypes.GRANTED.get(i), "formula", forecast.formula());
+                    add(table, ResourceTypes.GRANTED.get(i), "seasonal naive", forecast.seasonalNaive());
+                    add(table, ResourceTypes.GRANTED.get(i), "last value", forecast.lastValue());
                 }
             }
         }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.market.Amounts;
+import network.mycelium.mycorrhiza.market.ResourceType;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandGroup;
@@ -23,6 +24,7 @@ import network.mycelium.node.command.ValueType;
 /// What the groups of `market` commands share. They are registered outside a network too, to say what is missing.
 abstract class MarketCommandGroup implements CommandGroup {
     static final String SCOPE = "market";
+    static final String AMOUNTS = "amounts:record, amountsText";
 
     /// @throws ServiceMissingException outside a network
     abstract NodeMarket market();
@@ -32,7 +34,11 @@ abstract class MarketCommandGroup implements CommandGroup {
                 .option("--memory SIZE", ValueType.SIZE_MIB.between("1M", "1024T"), "Memory")
                 .option("--disk SIZE", ValueType.SIZE_MIB.between("1M", "65536T"), "Disk space")
                 .option("--gpus N", ValueType.integer(1, 10_000), "Number of GPUs")
-                .option("--slots N", ValueType.integer(1, 1_000_000), "Number of job slots");
+                .option("--slots N", ValueType.integer(1, 1_000_000), "Number of job slots")
+                .option(
+                        "--type TYPE",
+                        ValueType.parsedBy(ResourceType::parse),
+                        "A resource type that the amounts include; `market types` lists them");
     }
 
     static Amounts amounts(Arguments a) {
@@ -41,8 +47,12 @@ abstract class MarketCommandGroup implements CommandGroup {
                 .withDiskBytes(a.has("--disk") ? a.size("--disk") : 0)
                 .withGpus(a.number("--gpus", 0))
                 .withSlots(a.number("--slots", 0));
+        if (a.has("--type")) {
+            ResourceTypes.require(a.get("--type", ResourceType.class), amounts);
+        }
         if (amounts.isEmpty()) {
-            throw new UsageException("Name an amount with --cpus, --memory, --disk, --gpus or --slots.");
+            throw new UsageException("Name an amount with --cpus, --memory, --disk, --gpus or --slots."
+                    + " For documents and models, see `market types`.");
         }
         return amounts;
     }
@@ -58,18 +68,19 @@ abstract class MarketCommandGroup implements CommandGroup {
         return market().services.name(peer);
     }
 
-    /// People and the dashboard read amounts as text. For programs, [#forPrograms] adds the numbers.
+    /// People read amounts as text, and [#forPrograms] turns them into numbers.
     static Shown shown(Amounts amounts) {
         return new Shown(amounts.toString(), amounts);
     }
 
-    /// Adds a field such as `freeQuantities` for each field with amounts.
+    /// Writes each field with amounts as a record of numbers, and adds a field such as `freeText` for the dashboard.
     static Map<String, Object> forPrograms(Map<String, Object> row) {
         Map<String, Object> all = new LinkedHashMap<>(row);
         row.forEach((name, value) -> {
-            if (value instanceof Shown(String _, Amounts amounts)) {
+            if (value instanceof Shown(String text, Amounts amounts)) {
+                all.put(name + "Text", text);
                 all.put(
-                        name + "Quantities",
+                        name,
                         fields(
                                 "cpus",
                                 amounts.cpus(),

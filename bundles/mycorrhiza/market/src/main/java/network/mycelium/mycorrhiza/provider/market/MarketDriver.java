@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import network.mycelium.identity.Network;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
 import network.mycelium.mycorrhiza.core.market.MarketPorts;
 import network.mycelium.mycorrhiza.market.Grant;
@@ -55,7 +56,11 @@ final class MarketDriver implements AutoCloseable {
     MarketDriver(NodeServices services, Supplier<Optional<Trust>> trust) {
         this.services = services;
         updates = new UpdateHold(services.clock());
-        store = new MarketStore(services.database(), services.clock());
+        String network = services.identity()
+                .network()
+                .map(Network::id)
+                .orElseThrow(() -> new IllegalStateException("This node has left its network."));
+        store = new MarketStore(services.database(), services.clock(), network);
         inventory = new GrantInventory(services.resources(), updates::isDraining);
         jobs = new JobRunner(inventory, speed, this::finished);
         events = new MarketEvents(services.clock(), trust, store, inventory, jobs, metrics, requestChanged::signalAll);
@@ -64,6 +69,9 @@ final class MarketDriver implements AutoCloseable {
         try {
             node = new MarketNode(new MarketPorts(
                     services.clock(), new SecureRandom(), services.envelopes(), transport, inventory, store, events));
+            node.corruptEntries()
+                    .forEach(
+                            entry -> LOG.log(Level.WARNING, "Removed a corrupt entry of the market state: {0}", entry));
         } finally {
             lock.unlock();
         }

@@ -21,6 +21,7 @@ import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.storage.Database;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// The market's tables: the state of the [MarketNode], and the log of grants. Writes are batched in the background,
 /// and are retried while the database is unavailable. Thread-safe.
@@ -30,10 +31,14 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
 
     /// Keys with this prefix are hidden from the [MarketNode].
     private static final String FLAG = "flag/";
+    /// Statements run on a thread of this name. H2 closes its file if a cancelled command interrupts one.
+    private static final String THREAD = "market-database";
+
     private static final Duration BATCHING = Duration.ofMillis(100);
     private static final int MAX_UNWRITTEN_GRANTS = 20_000;
     private static final String COLUMNS =
-            "grant_id, request_id, requester, provider, milli_cpus, memory_bytes, disk_bytes, gpus, slots, price, state, began, ended, reason, first_choice";
+            "grant_id, request_id, requester, provider, milli_cpus, memory_bytes, disk_bytes, gpus,"
+                    + " slots, price, state, began, ended, reason, first_choice";
     private static final List<Database.Migration> MIGRATIONS = List.of(new Database.Migration(1, """
             CREATE TABLE market_state (name VARCHAR(200) PRIMARY KEY, encoded VARCHAR(1000000) NOT NULL);
             CREATE TABLE market_grants (
@@ -97,14 +102,13 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
     private final Map<String, GrantEvent> grants = new LinkedHashMap<>();
     private volatile String problem = "";
 
-    MarketStore(Database database, InstantSource clock) {
+    /// @param network the ID of the node's network. The state of another network is deleted, because the owner has not
+    ///     agreed to share with this one.
+    MarketStore(Database database, InstantSource clock, String network) {
         this.database = database;
         this.clock = clock;
-        database.migrate(MarketConfig.PID, MIGRATIONS);
-        database.update("""
-                UPDATE market_grants SET state = 'BROKEN', ended = LEAST(ended, :now), reason = 'This node restarted.'
-                WHERE state = 'ACTIVE'""", Map.of("now", clock.millis()));
-        for (Entry entry : database.query(Entry.class, "SELECT name, encoded FROM market_state", Map.of())) {
+        Uninterruptible.run(THREAD, () -> open(FLAG + "network/" + network));
+        for (Entry entry : query(Entry.class, "SELECT name, encoded FROM market_state", Map.of())) {
             if (entry.name().startsWith(FLAG)) {
                 flags.add(entry.name());
             } else {
@@ -115,6 +119,25 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
             flush();
             return ControlLoop.UNTIL_WOKEN;
         });
+    }
+
+    private void open(String network) {
+        database.migrate(MarketConfig.PID, MIGRATIONS);
+        database.update("""
+                UPDATE market_grants SET state = 'BROKEN', ended = LEAST(ended, :now), reason = 'This node restarted.'
+                WHERE state = 'ACTIVE'""", Map.of("now", clock.millis()));
+        String known = "SELECT name, encoded FROM market_state WHERE name = :name";
+        if (database.query(Entry.class, known, Map.of("name", network)).isEmpty()) {
+            database.transaction(all -> {
+                all.update("DELETE FROM market_state", Map.of());
+                all.update("DELETE FROM market_grants", Map.of());
+                write(all, network, Optional.of(""));
+            });
+        }
+    }
+
+    private <T> List<T> query(Class<T> row, String sql, Map<String, ?> parameters) {
+        return Uninterruptible.call(THREAD, () -> database.query(row, sql, parameters));
     }
 
     void start() {
@@ -174,13 +197,15 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
                 return;
             }
             try {
-                database.transaction(all -> {
-                    changed.forEach((key, value) -> write(all, key, value));
-                    logged.values().forEach(event -> write(all, event));
-                    if (!logged.isEmpty()) {
-                        trim(all);
-                    }
-                });
+                Uninterruptible.run(
+                        THREAD,
+                        () -> database.transaction(all -> {
+                            changed.forEach((key, value) -> write(all, key, value));
+                            logged.values().forEach(event -> write(all, event));
+                            if (!logged.isEmpty()) {
+                                trim(all);
+                            }
+                        }));
                 problem = "";
             } catch (RuntimeException e) {
                 problem = e.toString();
@@ -257,8 +282,7 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
     /// The newest grants that this node held or provided, the newest first.
     List<Grant> newest(int limit) {
         flush();
-        return database
-                .query(
+        return query(
                         Row.class,
                         "SELECT * FROM market_grants ORDER BY id DESC FETCH FIRST :most ROWS ONLY",
                         Map.of("most", limit))
@@ -270,7 +294,7 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
     /// One page of the grants of a requester that lasted until `since` or later.
     List<Row> heldBy(PeerId requester, long since, long after, int limit) {
         flush();
-        return database.query(
+        return query(
                 Row.class,
                 """
                 SELECT * FROM market_grants WHERE id > :after AND requester = :requester AND ended >= :since
@@ -280,8 +304,7 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
 
     /// When the oldest logged grant began; now if there is none.
     long logStart() {
-        return database
-                .query(Oldest.class, "SELECT began FROM market_grants ORDER BY id FETCH FIRST 1 ROWS ONLY", Map.of())
+        return query(Oldest.class, "SELECT began FROM market_grants ORDER BY id FETCH FIRST 1 ROWS ONLY", Map.of())
                 .stream()
                 .mapToLong(Oldest::began)
                 .findFirst()

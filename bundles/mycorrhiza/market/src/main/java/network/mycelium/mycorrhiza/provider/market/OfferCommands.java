@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.mycorrhiza.market.DailyHours;
+import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.MarketException;
 import network.mycelium.mycorrhiza.market.MarketStatus;
 import network.mycelium.mycorrhiza.market.MemberUsage;
@@ -30,11 +31,11 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// The commands of an owner, and the lists of offers and usage.
+/// The commands of an owner, and the lists of offers, grants and usage.
 @Component(service = CommandGroup.class)
 public final class OfferCommands extends MarketCommandGroup {
-    private static final String OFFER =
-            "member, shared, sharedQuantities:record, free, freeQuantities:record, price:number, hours, speed:number, jobs:texts, state";
+    private static final String OFFER = "member, shared:record, sharedText, free:record, freeText, price:number, hours,"
+            + " speed:number, jobKinds:texts, state";
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile NodeMarket running;
@@ -73,32 +74,47 @@ public final class OfferCommands extends MarketCommandGroup {
                         .example("--cpus 4 --memory 8192 --hours 19:00-07:00 --when-idle --not-on-battery")
                         .runs(this::share),
                 Command.named("unshare", "Remove this node's offer and end its grants")
+                        .answers("text")
                         .runs(a -> {
                             market().unshare();
                             return "This node shares nothing.";
                         }),
                 Command.named("pause", "Pause sharing and end this node's grants at once")
+                        .answers("text")
                         .runs(a -> {
                             market().pause();
                             return "Paused. `market resume` shares again.";
                         }),
-                Command.named("resume", "Resume sharing after a pause").runs(a -> {
-                    market().resume();
-                    return "Resumed. The offer is "
-                            + state(market().status().offer().orElseThrow()) + ".";
-                }),
+                Command.named("resume", "Resume sharing after a pause")
+                        .answers("text")
+                        .runs(a -> {
+                            market().resume();
+                            return "Resumed. The offer is "
+                                    + state(market().status().offer().orElseThrow()) + ".";
+                        }),
                 Command.named("offers", "List the offers of all members")
                         .access(Access.READ_ONLY)
                         .answers("[" + OFFER + "]")
                         .runs(a -> offers()),
+                limited(Command.named("grants", "List the grants that this node holds or provides"))
+                        .option("--all", "Include the grants that have ended, the newest first")
+                        .access(Access.READ_ONLY)
+                        .answers("[id, request, requester, provider, %s, state, since:time, until:time, reason]"
+                                .formatted(AMOUNTS))
+                        .example("--all")
+                        .runs(this::grants),
+                Command.named("types", "List the resource types, and the commands that share and obtain each")
+                        .access(Access.READ_ONLY)
+                        .answers("[type, unit, mechanism, share, obtain]")
+                        .runs(a -> ResourceTypes.table()),
                 Command.named("usage", "Show what each member gave and used, by signed receipts")
                         .access(Access.READ_ONLY)
                         .answers("[member, gaveSeconds:number, usedSeconds:number, share:number]")
                         .runs(a -> usage()),
                 Command.named("status", "Show the broker, and this node's offer, requests and grants")
                         .access(Access.READ_ONLY)
-                        .answers(
-                                "{broker:text?, members:integer, active_requests:integer, active_offers:integer, active_grants:integer, offer:text?}")
+                        .answers("{broker:text?, members:integer, active_requests:integer, active_offers:integer,"
+                                + " active_grants:integer, offer:text?}")
                         .runs(a -> status()));
     }
 
@@ -123,9 +139,7 @@ public final class OfferCommands extends MarketCommandGroup {
                 a.number("--watts"),
                 members(a, "--prefer"));
         OfferStatus offer = market().share(terms);
-        String when = (terms.hours().isAlways() ? "" : " from " + terms.hours().from())
-                + (terms.whenIdle() ? " when idle" : "")
-                + (terms.notOnBattery() ? " on mains power" : "");
+        String when = terms.hours().isAlways() ? "" : " from " + terms.hours().from();
         String next = market().isPaused()
                 ? "Sharing is paused until `market resume`."
                 : "`market pause` takes them back at once.";
@@ -151,18 +165,38 @@ public final class OfferCommands extends MarketCommandGroup {
                 terms.hours().toString(),
                 "speed",
                 rounded(offer.speed()),
-                "jobs",
+                "jobKinds",
                 new TreeSet<>(offer.jobKinds()),
                 "state",
                 state(offer));
     }
 
     private Shown offers() throws MarketException {
-        Table table = Table.of("member", "shared", "free", "price", "hours", "speed", "jobs", "state");
+        Table table = Table.of("member", "shared", "free", "price", "hours", "speed", "jobKinds", "state");
         market().offers().stream()
                 .sorted(Comparator.comparing(offer -> name(offer.provider())))
                 .forEach(offer -> table.row(row(offer).values().toArray()));
-        return new Shown(table.text(), forPrograms(table));
+        var headings = List.of("member", "shared", "free", "price", "hours", "speed", "jobs", "state");
+        return new Shown(new Table(headings, table.rows(), false).text(), forPrograms(table));
+    }
+
+    private Shown grants(Arguments a) {
+        int limit = a.number("--limit");
+        Table table =
+                Table.of("id", "request", "requester", "provider", "amounts", "state", "since", "until", "reason");
+        for (Grant grant : a.has("--all") ? market().driver.store.newest(limit + 1) : market().grants()) {
+            table.row(
+                    grant.id(),
+                    grant.request(),
+                    name(grant.requester()),
+                    name(grant.provider()),
+                    shown(grant.amounts()),
+                    grant.state().text(),
+                    seconds(grant.since()),
+                    seconds(grant.until()),
+                    grant.reason());
+        }
+        return cut(table, limit);
     }
 
     private Shown usage() throws MarketException {

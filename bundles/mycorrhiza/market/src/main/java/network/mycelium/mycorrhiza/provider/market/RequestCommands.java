@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.identity.NetworkIdentity;
@@ -44,11 +46,13 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = CommandGroup.class)
 public final class RequestCommands extends MarketCommandGroup {
     private static final String REQUEST =
-            "id, amounts, amountsQuantities:record, state, place:integer, grant:text?, provider:text?, result:text?, reason";
+            "id, " + AMOUNTS + ", state, place:integer, grant:text?, provider:text?, result:text?, reason";
     /// How long a new request waits for the broker's first response, which gives a grant, a place or a refusal.
     private static final Duration FIRST_RESPONSE = Duration.ofSeconds(2);
     /// A place in line is no change of state, so nothing signals it.
     private static final Duration PLACE_POLL = Duration.ofMillis(20);
+    /// `r-` and four digits, so that a typing error selects no other request.
+    private static final int SHORTEST_ID = 6;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile NodeMarket running;
@@ -63,7 +67,6 @@ public final class RequestCommands extends MarketCommandGroup {
         return CommandList.of(
                 SCOPE,
                 withAmounts(Command.named("request", "Submit a request for capacity on one member"))
-                        .alias("book")
                         .details("A request waits in line until it is granted, and waits again if its grant breaks.")
                         .option(
                                 "--for DURATION",
@@ -84,6 +87,11 @@ public final class RequestCommands extends MarketCommandGroup {
                         .option("--prefer MEMBER,...", "Providers that cost less")
                         .option("--avoid MEMBER,...", "Providers that are never used")
                         .option("--region REGION", "Region whose offers cost less")
+                        .option(
+                                "--data-size SIZE",
+                                ValueType.SIZE_MIB.between("1", "1024T"),
+                                "Size of the data that the work reads; a provider without it costs more")
+                        .option("--data-on MEMBER,...", "Members that store this data already")
                         .option("--low-power", "Add the power draw of an offer to its cost")
                         .option("--job KIND", "Run a job of this kind in the grant")
                         .option("--input TEXT", "The job's input")
@@ -98,13 +106,13 @@ public final class RequestCommands extends MarketCommandGroup {
                         .example("--cpus 4 --memory 16384 --for 2h --max-price 2.5")
                         .runs(this::request),
                 Command.named("why", "Show why a request waits, or how it ended")
-                        .argument("REQUEST", "The ID of a request of this node")
+                        .argument("REQUEST", "The ID of a request of this node, or its first characters")
                         .access(Access.READ_ONLY)
                         .answers("{" + REQUEST + "}")
                         .example("r-81f2c04a")
                         .runs(a -> why(a.text("REQUEST"))),
                 Command.named("cancel", "End requests of this node and release their grants")
-                        .argument("[REQUEST...]", "The IDs of the requests")
+                        .argument("[REQUEST...]", "The IDs of the requests, or their first characters")
                         .option("--all", "End all open requests")
                         .access(Access.STANDARD)
                         .usesKey()
@@ -114,18 +122,10 @@ public final class RequestCommands extends MarketCommandGroup {
                 limited(Command.named("requests", "List this node's requests, the open ones first"))
                         .option("--queue", "List the waiting requests of all members, in the order of the line")
                         .access(Access.READ_ONLY)
-                        .answers(
-                                "[" + REQUEST
-                                        + "] | [place:integer, id, member, amounts, amountsQuantities:record, urgency, waitedSeconds:integer]")
+                        .answers("[%s] | [place:integer, id, member, %s, urgency, waitedSeconds:integer]"
+                                .formatted(REQUEST, AMOUNTS))
                         .example("--queue")
-                        .runs(a -> cut(a.has("--queue") ? queue() : requests(), a.number("--limit"))),
-                limited(Command.named("grants", "List the grants that this node holds or provides"))
-                        .option("--all", "Include the grants that have ended, the newest first")
-                        .access(Access.READ_ONLY)
-                        .answers(
-                                "[id, request, requester, provider, amounts, amountsQuantities:record, state, since:time, until:time, reason]")
-                        .example("--all")
-                        .runs(this::grants));
+                        .runs(a -> cut(a.has("--queue") ? queue() : requests(), a.number("--limit"))));
     }
 
     @Override
@@ -137,6 +137,10 @@ public final class RequestCommands extends MarketCommandGroup {
     }
 
     private ResourceRequest parse(Arguments a) {
+        if (a.has("--data-on") != a.has("--data-size")) {
+            throw new UsageException("The options --data-size and --data-on require each other.");
+        }
+        long data = a.has("--data-size") ? a.size("--data-size") : 0;
         ResourceRequest request = ResourceRequest.of(amounts(a), a.duration("--for"))
                 .withUrgency(a.get("--urgency", Urgency.class))
                 .withMaxPrice(a.has("--max-price") ? Price.of(a.decimal("--max-price")) : Price.MAX)
@@ -145,6 +149,7 @@ public final class RequestCommands extends MarketCommandGroup {
                 .withPreferred(members(a, "--prefer"))
                 .withDistrusted(members(a, "--avoid"))
                 .withRegion(a.option("--region", ""))
+                .withInput(data, members(a, "--data-on").stream().collect(Collectors.toMap(peer -> peer, _ -> data)))
                 .withCountsWatts(a.has("--low-power"));
         return a.has("--deadline") ? request.withDeadline(deadline(a.text("--deadline"))) : request;
     }
@@ -171,13 +176,15 @@ public final class RequestCommands extends MarketCommandGroup {
                 a.has("--job") ? Optional.of(new Job(a.text("--job"), a.option("--input", ""))) : Optional.empty();
         // An observer sees every end, whereas the market remembers only the latest requests that have ended.
         Map<String, RequestStatus> ended = new ConcurrentHashMap<>();
+        var own = new AtomicReference<Predicate<String>>(_ -> true);
         List<RequestStatus> all = new ArrayList<>();
         try (var _ = market().driver.events.observe(status -> {
-            if (!status.state().isOpen()) {
+            if (!status.state().isOpen() && own.get().test(status.id())) {
                 ended.put(status.id(), status);
             }
         })) {
             List<String> ids = submit(request, job, a.number("--count"));
+            own.set(Set.copyOf(ids)::contains);
             awaitFirstResponse(ids.getFirst());
             Predicate<RequestStatus> served = status ->
                     job.isPresent() ? !status.state().isOpen() : status.state() != RequestStatus.State.WAITING;
@@ -258,8 +265,19 @@ public final class RequestCommands extends MarketCommandGroup {
         return number + (digit == 1 ? "st" : digit == 2 ? "nd" : digit == 3 ? "rd" : "th");
     }
 
+    private RequestStatus named(String prefix) throws MarketException {
+        List<RequestStatus> found = market().requests().stream()
+                .filter(status -> prefix.length() >= SHORTEST_ID && status.id().startsWith(prefix))
+                .toList();
+        if (found.size() > 1) {
+            throw new MarketException(
+                    "%s requests start with %s. Give more of the ID.".formatted(found.size(), prefix));
+        }
+        return found.stream().findFirst().orElseThrow(() -> NodeMarket.unknown(prefix));
+    }
+
     private Shown why(String id) throws MarketException {
-        RequestStatus status = market().find(id).orElseThrow(() -> NodeMarket.unknown(id));
+        RequestStatus status = named(id);
         return new Shown(
                 status.state() == RequestStatus.State.WAITING ? TerminalText.block(status.reason()) : sentence(status),
                 forPrograms(row(status)));
@@ -271,7 +289,7 @@ public final class RequestCommands extends MarketCommandGroup {
         }
         List<RequestStatus> chosen = new ArrayList<>();
         for (String id : a.all("REQUEST")) {
-            chosen.add(market().find(id).orElseThrow(() -> NodeMarket.unknown(id)));
+            chosen.add(named(id));
         }
         if (a.has("--all")) {
             market().requests().stream()
@@ -341,24 +359,5 @@ public final class RequestCommands extends MarketCommandGroup {
                         waiting.urgency().name().toLowerCase(Locale.ROOT),
                         waiting.waited().toSeconds()));
         return table;
-    }
-
-    private Shown grants(Arguments a) {
-        int limit = a.number("--limit");
-        Table table =
-                Table.of("id", "request", "requester", "provider", "amounts", "state", "since", "until", "reason");
-        for (Grant grant : a.has("--all") ? market().driver.store.newest(limit + 1) : market().grants()) {
-            table.row(
-                    grant.id(),
-                    grant.request(),
-                    name(grant.requester()),
-                    name(grant.provider()),
-                    shown(grant.amounts()),
-                    grant.state().text(),
-                    seconds(grant.since()),
-                    seconds(grant.until()),
-                    grant.reason());
-        }
-        return cut(table, limit);
     }
 }

@@ -15,6 +15,7 @@ import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.node.resources.Resource;
+import network.mycelium.schemas.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,11 @@ class MarketCommandsTest {
                 request --cpus 1 --input text          | requires --job
                 request --cpus 1 --job Big_Job         | Invalid job kind
                 request --cpus 1 --deadline 2001-01-01T00:00:00Z | has passed
+                request --cpus 1 --data-size 1G        | require each other
+                request --type gold                    | knowledge_base
+                request --type learned_patterns        | info fetch ID
+                share --type threat-intelligence       | info share FILE --type threat_intelligence
+                share --type memory_capacity --cpus 1  | add --memory or --disk
                 why r-0                                | no request r-0
                 cancel                                 | --all
                 cancel r-0                             | no request r-0
@@ -113,6 +119,25 @@ class MarketCommandsTest {
     }
 
     @Test
+    void the_first_characters_of_an_id_name_a_request() {
+        String id = oak.request("--type computational_power --cpus 1");
+        assertThat(oak.run("cancel r-").err()).contains("no request r-");
+        assertThat(oak.ok("cancel " + id.substring(0, 6))).contains(id + " is cancelled");
+    }
+
+    @Test
+    void a_request_goes_to_the_member_that_stores_its_data() {
+        TestMarkets.Node elm = markets.add("elm");
+        oak.ok("share --cpus 4");
+        elm.ok("share --cpus 4");
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("oak", "elm"));
+        for (String member : List.of("elm", "elm", "oak", "oak")) {
+            assertThat(oak.ok("request --cpus 1 --data-size 50G --wait --data-on " + member))
+                    .contains("on " + member);
+        }
+    }
+
+    @Test
     void a_request_expires_at_its_deadline() {
         assertThat(oak.run("request --cpus 1 --deadline 300ms --wait").err()).containsAnyOf("expired", "has passed");
     }
@@ -152,6 +177,12 @@ class MarketCommandsTest {
         }
         assertThat(oak.ok("grants --all")).contains("g-5").doesNotContain("g-100");
         assertThat(oak.ok("predict")).containsPattern("computational_power +CPUs +formula +(3\\.0|2\\.99)");
+    }
+
+    @Test
+    void the_schema_of_the_queries_follows_the_conventions() {
+        assertThat(Schema.of("mycelium/mycorrhiza/v1/market_query.proto").objections())
+                .isEmpty();
     }
 
     @Test

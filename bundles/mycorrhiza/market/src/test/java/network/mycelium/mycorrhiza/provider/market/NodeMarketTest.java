@@ -78,7 +78,7 @@ class NodeMarketTest {
         TestMarkets.Node elm = markets.add("elm");
         oak.market.addExecutor(executor("Not a kind", (_, _) -> ""));
         oak.market.addExecutor(executor("repeat", (input, gpus) -> gpus + "x".repeat(Integer.parseInt(input))));
-        assertThat(oak.ok("share --gpus 1 --json")).contains("\"jobs\":[\"repeat\"]");
+        assertThat(oak.ok("share --gpus 1 --json")).contains("\"jobKinds\":[\"repeat\"]");
         assertThat(elm.ok("request --gpus 1 --job repeat --input 3 --wait")).endsWith("[/dev/nvidia0]xxx\n");
         assertThat(elm.run("request --gpus 1 --job repeat --input many --wait").err())
                 .contains("failed", "many");
@@ -130,6 +130,17 @@ class NodeMarketTest {
         await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("2 CPUs", "2.5", "paused"));
         oak.ok("resume");
         assertThat(oak.market.awaitGrant(id, TestMarkets.SOON).amounts()).isEqualTo(ONE_CPU.amounts());
+    }
+
+    @Test
+    void a_node_that_joins_another_network_shares_and_requests_nothing() throws Exception {
+        oak.ok("share --cpus 2");
+        oak.request("--cpus 1 --wait");
+        oak.stop();
+        oak.networkId = "b".repeat(64);
+        oak.start();
+        assertThat(oak.ok("status --json")).contains("\"active_requests\":0", "\"active_offers\":0");
+        assertThat(oak.ok("grants --all")).contains("(none)");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import network.mycelium.component.Director;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.provider.Keys;
@@ -81,6 +82,7 @@ final class TestMarkets implements AutoCloseable {
         final NodeServices services;
         final List<Map<Resource, Long>> reserved = new CopyOnWriteArrayList<>();
         volatile NodeMarket market;
+        volatile String networkId = "a".repeat(64);
         volatile Optional<Instant> maintenance = Optional.empty();
         private MarketSettings settings = settings(Map.of());
 
@@ -105,6 +107,7 @@ final class TestMarkets implements AutoCloseable {
                     Fakes.of(
                             NetworkIdentity.class,
                             Map.of(
+                                    "network", _ -> Optional.of(new Network(networkId, "test", Instant.EPOCH)),
                                     "members",
                                             _ -> nodes.values().stream()
                                                     .map(node -> node.member)
