@@ -259,7 +259,7 @@ class JsonOutputIT {
 
     /// @param path what the API says of a command that looks
     /// @return how its answer differs from that; one that is blank does not
-    private static List<String> differences(String command, JSONObject path, String answer) {
+    static List<String> differences(String command, JSONObject path, String answer) {
         if (!(path.optQuery("/get/responses/200/content/application~1json/schema") instanceof JSONObject schema)) {
             return List.of(command + " does not say what it answers");
         }
@@ -269,7 +269,7 @@ class JsonOutputIT {
     }
 
     /// The API, as a node describes it. It has `http` loaded from then on.
-    private static JSONObject described(NodeProcess node) throws Exception {
+    static JSONObject described(NodeProcess node) throws Exception {
         node.send("node", "config", "network.mycelium.http", "port=0").ok();
         node.send("component", "load", "http").ok();
         String token = new JSONObject(node.send("http", "token", "new", "reader", "--json")
@@ -309,7 +309,7 @@ class JsonOutputIT {
         assertThat(wrong).hasSize(2);
     }
 
-    private static Object parse(String text, List<String> wrong) {
+    static Object parse(String text, List<String> wrong) {
         try {
             var tokens = new JSONTokener(text);
             Object value = tokens.nextValue();
@@ -325,7 +325,7 @@ class JsonOutputIT {
         }
     }
 
-    private static void check(String name, Object value, List<String> wrong) {
+    static void check(String name, Object value, List<String> wrong) {
         switch (value) {
             case JSONObject object -> object.keySet().forEach(key -> checkField(key, object.get(key), wrong));
             case JSONArray array -> {

@@ -11,7 +11,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestBundle;
 import network.mycelium.testkit.TestNetwork;
@@ -48,8 +53,18 @@ class MarketIT {
                         () -> assertThat(market(node, "why " + request)).contains("is granted", "on " + provider));
     }
 
+    private static void awaitReason(NodeProcess node, String request, String reason) {
+        await().untilAsserted(() -> assertThat(market(node, "why " + request)).contains(reason));
+    }
+
+    private static void configure(NodeProcess node, String... settings) throws IOException {
+        for (String setting : settings) {
+            node.send("node", "config", "network.mycelium.market", setting).ok();
+        }
+    }
+
     private static String reservations(NodeProcess node) throws IOException {
-        return node.send("node", "resources").ok().out();
+        return node.send("node", "resources", "--reserved").ok().out();
     }
 
     @Test
@@ -80,8 +95,8 @@ class MarketIT {
             List<NodeProcess> all = network.network(4);
             NodeProcess user = all.getFirst();
             NodeProcess broker = all.get(1);
-            broker.send("node", "config", "network.mycelium.market", "broker=true")
-                    .ok();
+            configure(broker, "broker=true");
+            user.send("component", "load", "trust").ok();
             load(all);
             await().until(() -> json(user, "status").getString("broker").equals("node1"));
             market(all.get(2), "share --cpus 1 --price 1");
@@ -98,6 +113,8 @@ class MarketIT {
             market(user, "cancel " + second);
             all.get(2).kill();
             awaitProvider(user, first, "node3");
+            await().untilAsserted(() ->
+                    assertThat(user.send("trust", "why", "node2").ok().out()).contains("lost the grant"));
 
             user.kill();
             all.get(3).kill();
@@ -105,7 +122,6 @@ class MarketIT {
             NodeProcess restarted = network.node("founder");
             TestNetwork.awaitActive(provider, "market");
             TestNetwork.awaitActive(restarted, "market");
-            await().until(() -> restarted.send("market", "status").exit() == 0);
             awaitProvider(restarted, first, "node3");
             assertThat(rows(restarted, "market", "grants", "--all"))
                     .extracting(row -> row.getString("state"))
@@ -114,7 +130,7 @@ class MarketIT {
     }
 
     @Test
-    void a_directive_shares_a_bundle_runs_jobs_and_unloading_leaves_nothing() throws Exception {
+    void it_is_directed_runs_jobs_is_updated_and_leaves_nothing() throws Exception {
         try (var network = new TestNetwork(temp).set("network.mycelium.component", "linger.millis = 0")) {
             List<NodeProcess> all = network.network(2);
             NodeProcess user = all.getFirst();
@@ -135,14 +151,138 @@ class MarketIT {
             assertThat(owner.metric("mycelium_market_grants_total")).isEqualTo(82);
             assertThat(owner.send("node", "health").out()).contains("offers: 1");
 
-            market(user, "request --cpus 1 --accept node1 --wait");
+            await().untilAsserted(() -> assertThat(rows(user, "market", "usage"))
+                    .anyMatch(row -> row.getString("member").equals("node1") && row.has("gaveSeconds")));
+
+            String held = json(user, "request --cpus 1 --accept node1 --wait").getString("id");
+            network.publish(user, BuiltComponents.withVersion("market", "0.1.1", temp));
+            TestNetwork.direct(user, "market@0.1.1", "--set", "share.slots=2", "--set", "share.cpus=1");
+            for (NodeProcess node : all) {
+                await().untilAsserted(() -> assertThat(rows(node, "component", "list"))
+                        .filteredOn(row -> row.getString("name").equals("market"))
+                        .extracting(row -> row.getString("version") + " " + row.getString("state"))
+                        .containsExactly("0.1.1 ACTIVE"));
+            }
+            awaitProvider(user, held, "node1");
+            assertThat(market(user, "request --slots 1 --job shout --input again --wait"))
+                    .contains("AGAIN");
+
             pausesOverHttp(user);
             owner.send("component", "unload", "shouter").ok();
             user.send("network", "undirect", "market").ok();
-            JvmContent.awaitGone(owner, "mycorrhiza");
-            assertThat(JvmContent.traces(owner, "\"market-")).isEmpty();
+            for (NodeProcess node : all) {
+                JvmContent.awaitGone(node, "mycorrhiza");
+                assertThat(JvmContent.traces(node, "\"market-")).isEmpty();
+            }
             assertThat(reservations(owner)).doesNotContain("market grant");
         }
+    }
+
+    @Test
+    void hours_other_programs_and_maintenance_limit_an_offer() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            load(List.of(node));
+            LocalTime opening = LocalTime.now(ZoneOffset.UTC).plusHours(3).truncatedTo(ChronoUnit.HOURS);
+            assertThat(market(node, "share --cpus 1 --zone UTC --hours %s-%s".formatted(opening, opening.plusHours(2))))
+                    .startsWith("Shared from " + opening);
+            String id = json(node, "request --cpus 1 --for 30m").getString("id");
+            awaitReason(node, id, "1 (founder) is free");
+            assertThat(node.send("market", "request", "--cpus", "64", "--wait").err())
+                    .contains("could ever serve it");
+
+            configure(node, "idle.cpus=1000", "idle.seconds=0");
+            market(node, "share --cpus 1 --when-idle");
+            awaitProvider(node, id, "founder");
+            // The polling of this test is the other program.
+            configure(node, "idle.cpus=0");
+            awaitReason(node, id, "not idle");
+            assertThat(reservations(node)).doesNotContain("market grant");
+
+            market(node, "share --cpus 1");
+            awaitProvider(node, id, "founder");
+            node.send("node", "maintenance", "30m").ok();
+            awaitReason(node, id, "in maintenance");
+            node.send("node", "maintenance", "off").ok();
+            awaitProvider(node, id, "founder");
+            assertThat(rows(node, "market", "offers").getFirst().getDouble("speed"))
+                    .isPositive();
+            assertThat(node.send("node", "log", "--level", "WARNING").ok().out())
+                    .doesNotContain("market");
+        }
+    }
+
+    @Test
+    void the_mesh_selects_the_broker_and_moves_the_five_record_types() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            List<NodeProcess> all = network.network(2);
+            NodeProcess author = all.getFirst();
+            NodeProcess reader = all.getLast();
+            load(all);
+            for (NodeProcess node : all) {
+                node.send("component", "load", "mesh").ok();
+                node.send("component", "load", "ipfs").ok();
+            }
+            boolean founderLeads = json(author, "status").getString("broker").equals("founder");
+            (founderLeads ? reader : author)
+                    .send("node", "config", "network.mycelium.mesh", "type=resource_broker")
+                    .ok();
+            await().until(() -> json(author, "status").getString("broker").equals(founderLeads ? "node1" : "founder"));
+
+            await().until(() -> author.send("info", "publish", "probe", "{}", "--to", "node1", "--ack")
+                            .exit()
+                    == 0);
+            List<JSONObject> types = rows(author, "market", "types").stream()
+                    .filter(row -> row.getString("mechanism").equals("record"))
+                    .toList();
+            assertThat(types).hasSize(5);
+            for (JSONObject type : types) {
+                String name = type.getString("type");
+                assertThat(reader.send("market", "request", "--type", name).err())
+                        .contains(type.getString("obtain"));
+                Path file = Files.writeString(temp.resolve(name), "content of " + name);
+                var sent = new JSONObject(
+                        author.send(fill(type.getString("share") + " --to node1 --json", "FILE", file.toString()))
+                                .ok()
+                                .out());
+                await().until(() -> reader.send("info", "knowledge").ok().out().contains(name));
+                reader.send(fill(type.getString("obtain"), "ID", sent.getString("id")))
+                        .ok();
+                assertThat(reader.send("ipfs", "pin", "ls").ok().out()).contains(sent.getString("cid"));
+            }
+        }
+    }
+
+    @Test
+    void each_command_prints_the_json_that_it_declares() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            load(List.of(node));
+            market(node, "share --cpus 1");
+            market(node, "request --cpus 1 --for 200ms");
+            String id = json(node, "request --cpus 1 --wait").getString("id");
+            market(node, "request --cpus 1");
+            JSONObject paths = JsonOutputIT.described(node).getJSONObject("paths");
+            List<String> lines = List.of("""
+                    status, types, offers, requests, requests --queue, why %s, grants, grants --all, usage, \
+                    check-round, flows, predict, share --cpus 1, request --cpus 1, request --cpus 1 --count 2, \
+                    cancel --all, pause, resume, unshare""".formatted(id).split(", ", -1));
+            List<String> problems = new ArrayList<>();
+            for (String line : lines) {
+                String answer = market(node, line + " --json");
+                JsonOutputIT.check(line, JsonOutputIT.parse(answer, problems), problems);
+                JSONObject path = paths.getJSONObject("/market/" + line.split(" ", 2)[0]);
+                var route = new JSONObject().put("get", path.get(path.has("get") ? "get" : "post"));
+                problems.addAll(JsonOutputIT.differences(line, route, answer));
+            }
+            assertThat(problems).isEmpty();
+        }
+    }
+
+    private static String[] fill(String command, String placeholder, String value) {
+        return Stream.of(command.split(" ", -1))
+                .map(word -> word.equals(placeholder) ? value : word)
+                .toArray(String[]::new);
     }
 
     private static void pausesOverHttp(NodeProcess node) throws Exception {
