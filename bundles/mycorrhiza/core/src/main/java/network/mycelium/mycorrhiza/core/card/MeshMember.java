@@ -40,7 +40,6 @@ public final class MeshMember {
     private final RetrySchedule probes = new RetrySchedule(new Backoff(Duration.ofSeconds(1), Duration.ofHours(1)));
     private final Set<PeerId> syncing = new HashSet<>();
     private final Set<PeerId> requested = new HashSet<>();
-    private final long started;
     private MeshProfile profile;
     private Set<PeerId> alive = Set.of();
     /// Null after a change.
@@ -48,6 +47,9 @@ public final class MeshMember {
 
     private long version;
     private long publishedAt;
+    /// Until then a changed card is published after a second, not after the profile's interval.
+    private long promptUntil;
+
     private long published;
     private long nextMeasurement;
     private long nextRepair;
@@ -68,7 +70,7 @@ public final class MeshMember {
         this.random = random;
         this.store = new CardStore(self);
         this.links = new LinkTable(network, this::changed);
-        this.started = now;
+        this.promptUntil = now + STARTUP;
         this.nextMeasurement = now;
         this.nextRepair = now;
         publish(Optional.of(card()), now);
@@ -112,14 +114,12 @@ public final class MeshMember {
         return graph;
     }
 
-    /// Applies an operator's change, and publishes the card at once if it differs.
+    /// Applies an operator's change, which the card shows within a second.
     public void configure(MeshProfile next, long now) {
         profile = next;
         links.trim(profile, now);
+        promptUntil = Math.max(promptUntil, now + 2 * SECOND);
         changed();
-        if (isOutdated()) {
-            publish(Optional.of(card()), now);
-        }
     }
 
     /// Takes new measurements of the host. They are published with the next card.
@@ -179,7 +179,7 @@ public final class MeshMember {
         probe(joined, now);
         if (isOutdated()) {
             long due = publishedAt
-                    + (now - started < STARTUP ? SECOND : profile.cardInterval().toMillis());
+                    + (now < promptUntil ? SECOND : profile.cardInterval().toMillis());
             if (due <= now) {
                 publish(Optional.of(card()), now);
             } else {

@@ -22,6 +22,8 @@ import network.mycelium.node.resources.Resources.Usage;
 final class HostCapacities {
     private static final int BLOCK = 64 << 10;
     private static final int BLOCKS = 64;
+    /// A shorter window would show little but this bundle's own start.
+    private static final long CPU_WINDOW_NANOS = 10_000_000_000L;
 
     private final Supplier<Map<Resource, Usage>> inventory;
     private final Path directory;
@@ -29,6 +31,8 @@ final class HostCapacities {
     private volatile long storageSpeed;
     private long cpuTotal;
     private long cpuIdle;
+    private long cpuReadAt = System.nanoTime() - CPU_WINDOW_NANOS;
+    private double cpuUsage;
 
     private interface Reading<T> {
         T read() throws IOException;
@@ -74,15 +78,19 @@ final class HostCapacities {
         return whole <= 0 ? 0 : part / (double) whole;
     }
 
-    /// Since the previous call, or since the boot.
+    /// Since the previous reading, or since the boot.
     private double cpuUsage() throws IOException {
+        if (System.nanoTime() - cpuReadAt < CPU_WINDOW_NANOS) {
+            return cpuUsage;
+        }
         long[] ticks = numbers(Files.readAllLines(Path.of("/proc/stat")), "cpu ");
         long total = Arrays.stream(ticks).limit(8).sum();
         long idle = ticks[3] + ticks[4];
-        double usage = share(total - cpuTotal - (idle - cpuIdle), total - cpuTotal);
+        cpuUsage = share(total - cpuTotal - (idle - cpuIdle), total - cpuTotal);
         cpuTotal = total;
         cpuIdle = idle;
-        return usage;
+        cpuReadAt = System.nanoTime();
+        return cpuUsage;
     }
 
     private static double memoryUsage() throws IOException {

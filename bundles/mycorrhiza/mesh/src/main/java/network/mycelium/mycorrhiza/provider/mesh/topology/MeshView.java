@@ -17,7 +17,8 @@ public interface MeshView {
     /// The bytes per second that each of this node's links is rated for.
     long bandwidth();
 
-    /// Replaces the interests that this node's card has beside those of its settings, and publishes the card at once.
+    /// Replaces the interests that this node's card has beside those of its settings. The card is published within a
+    /// second.
     ///
     /// @throws IllegalArgumentException if an interest is invalid or there are too many; nothing changes then
     void interests(Collection<String> interests);

@@ -54,32 +54,38 @@ public final class TopologyCommands implements CommandGroup {
                 "topology",
                 Command.named("map", "List the members that run the mesh, with their neighbours")
                         .access(Access.READ_ONLY)
-                        .answers(
-                                "[member, type, region, links:integer, limit:integer, interests:texts, neighbours:texts]")
+                        .answers("[member, node_type, region, links:integer, max_connections:integer, interests:texts,"
+                                + " neighbours:texts]")
                         .runs(_ -> map()),
                 Command.named("links", "List the links that both ends confirm")
                         .access(Access.READ_ONLY)
-                        .answers("[link:texts, millis:number, strength, utilization:number, delivery:number]")
+                        .answers("[members:texts, milliseconds:number, strength, utilization:number, delivery:number]")
                         .runs(_ -> links()),
                 Command.named("card", "Show the card of a member")
                         .argument("[MEMBER]", MEMBER + "; this node by default")
                         .access(Access.READ_ONLY)
-                        .answers("{member, node_id, node_type, region, datacenter, cpu_cores:number, ...}")
+                        .answers("{member, node_id, node_type, region, datacenter, cpu_cores:number,"
+                                + " cpu_utilization:number, gpu_cards:integer, ram_gb:number, ram_usage:number,"
+                                + " storage_gb:number, storage_usage:number, storage_type, access_speed:integer,"
+                                + " max_connections:integer, specializations:texts, interests:texts,"
+                                + " neighbours:texts}")
                         .example("oak")
                         .runs(this::card),
                 Command.named("paths", "List the eight shortest paths to a member, the best first")
                         .argument("MEMBER", MEMBER)
                         .option("--from MEMBER", "The start of the paths; this node by default")
                         .access(Access.READ_ONLY)
-                        .answers("[score:number, hops:integer, millis:number, bandwidth:number, utilization:number,"
-                                + " compatibility:number, path:texts]")
+                        .answers("[score:number, hops:integer, milliseconds:number, bandwidth_score:number,"
+                                + " utilization_score:number, compatibility_score:number, path:texts]")
                         .example("ash --from oak")
                         .runs(this::paths),
                 Command.named("health", "Show the health of the network, and its weakest term")
                         .access(Access.READ_ONLY)
-                        .answers("{overall_health:number, weakest, reason, advice, connectivity:number, ...}")
+                        .answers("{overall_health:number, weakest, reason, advice, connectivity:number,"
+                                + " redundancy:number, latency:number, throughput:number, resource_utilization:number,"
+                                + " trust_distribution:number, information_flow_rate:number, load_balance:number}")
                         .runs(_ -> health()),
-                Command.named("status", "Show this node's links, requests and offers in numbers")
+                Command.named("status", "Show the numbers of members, links, requests and offers")
                         .access(Access.READ_ONLY)
                         .answers("{local_node_id, network_size:integer, active_connections:integer,"
                                 + " connection_health_avg:number, active_requests:integer, active_offers:integer}")
@@ -131,7 +137,7 @@ public final class TopologyCommands implements CommandGroup {
             neighbours.computeIfAbsent(link.from(), _ -> new ArrayList<>()).add(name(link.to()));
             neighbours.computeIfAbsent(link.to(), _ -> new ArrayList<>()).add(name(link.from()));
         }
-        Table table = Table.of("member", "type", "region", "links", "limit", "interests", "neighbours");
+        Table table = Table.of("member", "node_type", "region", "links", "max_connections", "interests", "neighbours");
         for (NodeCard card : map.nodes()) {
             List<String> linked = neighbours.getOrDefault(card.node(), List.of()).stream()
                     .sorted()
@@ -154,7 +160,7 @@ public final class TopologyCommands implements CommandGroup {
     }
 
     private Table links() {
-        Table table = Table.of("link", "millis", "strength", "utilization", "delivery");
+        Table table = Table.of("members", "milliseconds", "strength", "utilization", "delivery");
         for (NetworkMap.Edge link : topology().map().links()) {
             List<String> ends =
                     Stream.of(link.from(), link.to()).map(this::name).sorted().toList();
@@ -191,7 +197,7 @@ public final class TopologyCommands implements CommandGroup {
         values.put("specializations", card.specializations());
         values.put("interests", card.interests());
         values.put(
-                "links",
+                "neighbours",
                 card.links().stream().map(link -> name(link.peer())).sorted().toList());
         return Table.single(values);
     }
@@ -202,7 +208,8 @@ public final class TopologyCommands implements CommandGroup {
         if (from.equals(to)) {
             throw new IllegalArgumentException("Both ends are %s: name two different members.".formatted(name(to)));
         }
-        Table table = Table.of("score", "hops", "millis", "bandwidth", "utilization", "compatibility", "path");
+        Table table = Table.of(
+                "score", "hops", "milliseconds", "bandwidth_score", "utilization_score", "compatibility_score", "path");
         for (NetworkPath path : topology().paths(from, to)) {
             table.row(
                     rounded(path.score()),
