@@ -137,6 +137,11 @@ final class ForeignPeers {
         return python("ipfshttpclient", "rpc-clients");
     }
 
+    /// A directory in which Python finds networkx.
+    static Path networkx() throws IOException, InterruptedException {
+        return python("networkx", "networkx");
+    }
+
     /// Installs kubo-rpc-client in `itests/peers/rpc-clients`.
     static void kuboRpcClient() throws IOException, InterruptedException {
         install("rpc-clients");
