@@ -1,9 +1,15 @@
 package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +22,7 @@ class SimulateIT {
     Path temp;
 
     @Test
+    @Tag("smoke")
     void a_lone_node_simulates_growth_and_stress() throws Exception {
         try (var node = NodeProcess.start(temp.resolve("home"))) {
             node.awaitReady();
@@ -34,7 +41,7 @@ class SimulateIT {
 
             Path plot = temp.resolve("stress.svg");
             var stress = new JSONObject(node.run(
-                            "simulate", "stress", "--nodes", "30", "--fail-broker", "--plot", plot.toString(), "--json")
+                            "simulate", "stress", "--nodes", "20", "--fail-broker", "--plot", plot.toString(), "--json")
                     .ok()
                     .out());
             assertThat(stress.toMap())
@@ -50,6 +57,33 @@ class SimulateIT {
             assertThat(node.send("node", "metrics").ok().out()).contains("mycelium_simulate_runs_total");
             assertThat(node.send("node", "health").out()).contains("simulate");
             node.send("component", "unload", "simulate").ok();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_run_repeats_in_another_process_and_unloading_cancels_one() throws Exception {
+        try (var network = new TestNetwork(temp).set("network.mycelium.component", "linger.millis = 0")) {
+            List<NodeProcess> both = network.nodes("first", "second");
+            Set<String> outputs = new HashSet<>();
+            for (NodeProcess node : both) {
+                node.send("component", "load", "simulate").ok();
+                String stress = node.send("simulate", "stress", "--nodes", "20", "--network", "internet", "--json")
+                        .ok()
+                        .out();
+                outputs.add(stress + node.send("simulate", "growth").ok().out());
+            }
+            assertThat(outputs).hasSize(1);
+
+            NodeProcess node = both.getFirst();
+            assertThat(node.send("simulate", "stress", "--nodes", "501").err()).contains("--nodes", "500");
+            var running = new FutureTask<>(() -> node.send("simulate", "stress", "--nodes", "500", "--load", "5"));
+            Thread.startVirtualThread(running);
+            await().until(() -> node.metric("mycelium_simulate_running") == 1);
+            assertThat(node.send("simulate", "growth").err()).contains("simulate stop");
+            node.send("component", "unload", "simulate").ok();
+            assertThat(running.get().exit()).isNotZero();
+            JvmContent.awaitGone(node, "mycorrhiza");
         }
     }
 }

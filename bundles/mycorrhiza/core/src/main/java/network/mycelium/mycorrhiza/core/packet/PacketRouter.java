@@ -174,7 +174,9 @@ public final class PacketRouter {
                 return Reception.MALFORMED;
             }
             Information information = packet.information();
+            // An acknowledgement would pass the replay guard and the sender's rate limit.
             boolean valid = packet.sender().equals(publisher)
+                    && packet.acknowledges().isEmpty()
                     && information.destination() instanceof Destination.All
                     && !isFlood(information);
             return valid ? process(Frame.of(packet, List.of(publisher), 0)) : Reception.INVALID_PATH;

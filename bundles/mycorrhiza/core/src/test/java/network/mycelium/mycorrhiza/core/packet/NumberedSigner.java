@@ -7,8 +7,8 @@ import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.record.Envelope;
 
 /// Signs with the Ed25519 key whose seed starts with a number.
-record NumberedSigner(NodeKey key) implements Envelopes {
-    static NumberedSigner of(int number) {
+public record NumberedSigner(NodeKey key) implements Envelopes {
+    public static NumberedSigner of(int number) {
         return new NumberedSigner(
                 new NodeKey(ByteBuffer.allocate(32).putInt(number).array()));
     }

@@ -105,6 +105,23 @@ class PacketRefusalTest {
     }
 
     @Test
+    void gossip_carries_only_its_publishers_own_packets_for_all() {
+        Information toAll = note.to(Destination.ALL);
+        byte[] valid = sender.codec.sign(toAll, SimulatedMesh.EPOCH, 1).envelope();
+        assertThat(receiver.router.receiveBroadcast(mesh.node(2).id, valid)).isEqualTo(Reception.INVALID_PATH);
+        assertThat(List.of(
+                        new PacketBody(SimulatedMesh.EPOCH, note, ""),
+                        new PacketBody(SimulatedMesh.EPOCH, toAll.withHopLimit(2), ""),
+                        new PacketBody(SimulatedMesh.EPOCH, toAll, "ab".repeat(16))))
+                .map(body -> receiver.router.receiveBroadcast(
+                        sender.id, sender.codec.sign(body, 1).envelope()))
+                .containsOnly(Reception.INVALID_PATH);
+        assertThat(receiver.router.receiveBroadcast(sender.id, valid)).isEqualTo(Reception.ACCEPTED);
+        assertThat(receiver.router.receiveBroadcast(sender.id, valid)).isEqualTo(Reception.DUPLICATE);
+        assertThat(receiver.arrivals).hasSize(1);
+    }
+
+    @Test
     void a_full_replay_guard_still_refuses_what_it_has_forgotten() {
         var guard = new ReplayGuard(10);
         List<SignedPacket> packets = IntStream.range(0, 50)

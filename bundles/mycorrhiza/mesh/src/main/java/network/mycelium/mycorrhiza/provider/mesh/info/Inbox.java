@@ -51,9 +51,9 @@ final class Inbox implements AutoCloseable {
     ///
     /// @return false if the queue is full
     boolean offer(SignedPacket packet, List<PeerId> path) {
-        return writer.offer(() -> {
-            // The sender stores its own packets, whose path is empty.
-            if (path.isEmpty() || store(packet, path)) {
+        return writer.offer(packet.information().priority(), () -> {
+            // The sender may have stored its own packet, whose path is empty.
+            if (store(packet, path) || path.isEmpty()) {
                 dispatch(packet, path);
             }
         });
@@ -83,7 +83,10 @@ final class Inbox implements AutoCloseable {
         for (Subscription one : subscriptions) {
             if (one.types().isEmpty()
                     || one.types().contains(packet.information().type())) {
-                one.worker().offer(() -> one.handler().handle(packet, path));
+                one.worker()
+                        .offer(
+                                packet.information().priority(),
+                                () -> one.handler().handle(packet, path));
             }
         }
     }

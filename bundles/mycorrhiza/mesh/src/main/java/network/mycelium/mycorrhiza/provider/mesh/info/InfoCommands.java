@@ -25,7 +25,6 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
-import network.mycelium.node.command.UsageException;
 import network.mycelium.node.command.ValueType;
 import network.mycelium.support.json.Fields;
 import org.osgi.service.component.annotations.Activate;
@@ -69,10 +68,9 @@ public final class InfoCommands implements CommandGroup {
                 SendOptions.declare(Command.named("send", "Sign and send a packet whose payload is in a file")
                                 .argument("TYPE", TYPE)
                                 .argument(
-                                        "[FILE]",
+                                        "FILE",
                                         ValueType.PATH,
-                                        "A JSON object of at most 16 KiB; - for the standard input")
-                                .option("--payload JSON", "The JSON object, in place of a file"))
+                                        "A JSON object of at most 16 KiB; - for the standard input"))
                         .example("knowledge_discovery finding.json --interest vision --ack")
                         .runs((a, out) -> send(a, out, payload(a))),
                 SendOptions.declare(Command.named("publish", "Sign and send a packet whose payload is an argument")
@@ -100,7 +98,9 @@ public final class InfoCommands implements CommandGroup {
                 Command.named("get", "Show a packet and its payload")
                         .argument("ID", "The packet's ID, or its first digits")
                         .access(Access.READ_ONLY)
-                        .answers("{id, type, sender, created:time, to, priority, path:texts, payload, ...}")
+                        .answers(
+                                "{id, type, sender, created:time, to, priority, hop_limit:integer, path:texts, payload,"
+                                        + " ...}")
                         .example("3fa9c1d2")
                         .runs(this::get));
     }
@@ -122,11 +122,9 @@ public final class InfoCommands implements CommandGroup {
     }
 
     private static String payload(Arguments a) throws IOException {
-        if (a.has("FILE") == a.has("--payload")) {
-            throw new UsageException("Give either FILE or --payload. See `info send --help`.");
-        }
+
         // A file in UTF-16 with CRLF is larger than the payload that it holds.
-        return a.has("FILE") ? a.textOf(a.text("FILE"), 64 * Information.MAX_PAYLOAD) : a.text("--payload");
+        return a.textOf(a.text("FILE"), 64 * Information.MAX_PAYLOAD);
     }
 
     private Shown send(Arguments a, PrintStream out, String payload) throws InterruptedException, CommandException {
@@ -206,7 +204,7 @@ public final class InfoCommands implements CommandGroup {
         values.put("created", packet.created());
         values.put("to", receivers(context, information.destination()));
         values.put("priority", information.priority().text());
-        values.put("hopLimit", information.hopLimit());
+        values.put("hop_limit", information.hopLimit());
         values.put("path", context.names(packet.path()));
         if (!information.rules().isEmpty()) {
             values.put("rules", information.rules());

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.identity.NetworkIdentity;
@@ -30,10 +31,17 @@ import network.mycelium.mycorrhiza.mesh.Packet;
 import network.mycelium.mycorrhiza.mesh.Propagation;
 import network.mycelium.mycorrhiza.provider.mesh.topology.MeshView;
 import network.mycelium.storage.Database;
+import network.mycelium.support.rate.TokenBuckets;
 
 /// Joins the router, the store and the built-in handlers of one node. Thread-safe.
 final class PacketService implements Propagation, AutoCloseable {
     private static final Duration PIN_TIMEOUT = Duration.ofMinutes(10);
+
+    /// The packets per second of one sender and type that raise an event or cause traffic, and how many at once.
+    private static final double REACTION_RATE = 1;
+
+    static final int REACTION_BURST = 20;
+    private static final int LIMITED_SENDERS = 4_096;
 
     final PacketStore store;
     final Inbox inbox;
@@ -46,6 +54,7 @@ final class PacketService implements Propagation, AutoCloseable {
     private final OptionalServices services;
     private final Supplier<InfoConfig> config;
     private final AlertHandler alerts;
+    private final Consumer<String> faults;
     /// Orders the packets whose content depends on this node's earlier packets.
     private final Object sequence = new Object();
 
@@ -61,6 +70,7 @@ final class PacketService implements Propagation, AutoCloseable {
         this.view = view;
         this.services = services;
         this.config = config;
+        this.faults = faults;
         self = envelopes.self();
         network = identity.network().orElseThrow().id();
         var codec = new PacketCodec(envelopes, network);
@@ -73,9 +83,9 @@ final class PacketService implements Propagation, AutoCloseable {
     }
 
     void start(Host host, PubSub pubSub) {
-        handle(Information.THREAT_ALERT, (packet, path) -> alerts.handle(packet.toPacket(path)));
-        handle(Information.RESOURCE_DISCOVERY, (packet, _) -> respondWithOffer(packet));
-        handle(Information.TOPOLOGY_UPDATE, (packet, _) -> refreshCard(packet.sender()));
+        react(Information.THREAT_ALERT, (packet, path) -> alerts.handle(packet.toPacket(path)));
+        react(Information.RESOURCE_DISCOVERY, (packet, _) -> respondWithOffer(packet));
+        react(Information.TOPOLOGY_UPDATE, (packet, _) -> refreshCard(packet.sender()));
         handle(Vote.TYPE, (packet, _) -> polls.check(packet));
         Set<String> records = Set.of(Information.KNOWLEDGE_DISCOVERY, Information.CONSCIOUSNESS_SYNC);
         inbox.subscribe("auto-pin", records, PIN_TIMEOUT, (packet, _) -> pinIfWanted(packet.id()));
@@ -84,6 +94,20 @@ final class PacketService implements Propagation, AutoCloseable {
 
     private void handle(String type, Inbox.Handler handler) {
         inbox.subscribe(type, Set.of(type), Inbox.HANDLER_TIMEOUT, handler);
+    }
+
+    /// Without the limit, one member could flood this node's event listeners, or use up its own rate of packets.
+    private void react(String type, Inbox.Handler handler) {
+        // Only the handler's thread uses them.
+        var rates = new TokenBuckets<PeerId>(REACTION_RATE, REACTION_BURST, TimeUnit.NANOSECONDS, LIMITED_SENDERS);
+        handle(type, (packet, path) -> {
+            long now = System.nanoTime();
+            if (rates.of(packet.sender(), now).tryTake(now)) {
+                handler.handle(packet, path);
+            } else {
+                faults.accept("rate_limited");
+            }
+        });
     }
 
     private void refreshCard(PeerId member) throws IOException {
@@ -144,12 +168,18 @@ final class PacketService implements Propagation, AutoCloseable {
                 }
             }
         }
-        synchronized (sequence) {
-            Information complete = checked(information);
-            SignedPacket packet = router.send(complete);
-            inbox.store(packet, List.of());
-            return packet.id();
+        if (information.type().equals(Vote.TYPE) || KnowledgeRecords.isDocument(information.type())) {
+            synchronized (sequence) {
+                return sendAndStore(information);
+            }
         }
+        return sendAndStore(information);
+    }
+
+    private String sendAndStore(Information information) {
+        SignedPacket packet = router.send(checked(information));
+        inbox.store(packet, List.of());
+        return packet.id();
     }
 
     /// Validates information, and completes it for sending.

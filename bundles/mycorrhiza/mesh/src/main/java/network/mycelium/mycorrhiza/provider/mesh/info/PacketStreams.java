@@ -8,7 +8,9 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -37,6 +39,7 @@ final class PacketStreams implements AutoCloseable {
     private final BiConsumer<PeerId, Boolean> written;
     private final Map<PeerId, Writer> writers = new HashMap<>();
     private final CallerSlots inbound = new CallerSlots(Integer.MAX_VALUE, STREAMS_PER_PEER, 0);
+    private final Set<Stream> reading = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     private record Writer(Thread thread, BlockingQueue<byte[]> frames) {}
@@ -127,6 +130,7 @@ final class PacketStreams implements AutoCloseable {
     void read(Stream stream, Function<byte[], Reception> receiver) throws IOException {
         try (var _ = inbound.take(stream.peer().toString(), false)
                 .orElseThrow(() -> new IOException(stream.peer() + " has too many open packet streams"))) {
+            reading.add(stream);
             stream.timeout(IDLE.multipliedBy(3));
             InputStream in = stream.input();
             while (!closed) {
@@ -141,13 +145,19 @@ final class PacketStreams implements AutoCloseable {
                     throw new IOException(stream.peer() + " sent a forged packet");
                 }
             }
+        } finally {
+            reading.remove(stream);
         }
     }
 
+    /// Resets the inbound streams, or their senders would write the next frames to a router that has stopped.
     @Override
-    public synchronized void close() {
-        closed = true;
-        writers.values().forEach(writer -> writer.thread().interrupt());
-        writers.clear();
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            writers.values().forEach(writer -> writer.thread().interrupt());
+            writers.clear();
+        }
+        reading.forEach(Stream::reset);
     }
 }

@@ -3,23 +3,32 @@ package network.mycelium.mycorrhiza.provider.mesh.info;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Consumer;
+import network.mycelium.mycorrhiza.mesh.PacketPriority;
 
-/// Runs tasks in order, on a virtual thread that exists only while there are tasks. Thread-safe.
+/// Runs tasks by priority and then in order, on a virtual thread that exists only while there are tasks. Thread-safe.
 final class SerialWorker implements AutoCloseable {
     private static final Logger LOG = System.getLogger(SerialWorker.class.getName());
     private static final int CAPACITY = 512;
 
+    /// The rest is for urgent tasks, so that a flood of others cannot exclude them.
+    private static final int SHARED_CAPACITY = CAPACITY / 8 * 7;
+
     private final String name;
     private final Duration timeout;
     private final Consumer<String> faults;
-    private final Deque<Task> tasks = new ArrayDeque<>();
+    private final Queue<Queued> tasks =
+            new PriorityQueue<>(Comparator.comparing(Queued::priority).thenComparingLong(Queued::number));
+    private long offered;
     private Thread supervisor;
     private boolean closed;
     private boolean failing;
     private volatile boolean stuck;
+
+    private record Queued(PacketPriority priority, long number, Task task) {}
 
     interface Task {
         void run() throws Exception;
@@ -43,12 +52,12 @@ final class SerialWorker implements AutoCloseable {
     }
 
     /// @return false if the queue is full or closed
-    synchronized boolean offer(Task task) {
-        if (closed || tasks.size() >= CAPACITY) {
+    synchronized boolean offer(PacketPriority priority, Task task) {
+        if (closed || tasks.size() >= (priority == PacketPriority.URGENT ? CAPACITY : SHARED_CAPACITY)) {
             faults.accept("dropped");
             return false;
         }
-        tasks.add(task);
+        tasks.add(new Queued(priority, offered++, task));
         if (supervisor == null) {
             supervisor = Thread.ofVirtual().name("info-" + name).start(this::drain);
         }
@@ -56,11 +65,11 @@ final class SerialWorker implements AutoCloseable {
     }
 
     private synchronized Task next() {
-        Task task = tasks.poll();
-        if (task == null) {
+        if (tasks.isEmpty()) {
             supervisor = null;
+            return null;
         }
-        return task;
+        return tasks.remove().task();
     }
 
     private void drain() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.mycorrhiza.core.knowledge.ThreatAlert;
@@ -28,6 +30,7 @@ import network.mycelium.mycorrhiza.market.ResourceType;
 import network.mycelium.mycorrhiza.mesh.Destination;
 import network.mycelium.mycorrhiza.mesh.Information;
 import network.mycelium.mycorrhiza.mesh.KnowledgeRecord;
+import network.mycelium.mycorrhiza.mesh.PacketPriority;
 import network.mycelium.node.Fakes;
 import network.mycelium.simulation.host.MemoryNetwork;
 import org.junit.jupiter.api.AfterEach;
@@ -193,6 +196,41 @@ class PacketServiceTest {
                 seen.equals(sent) && inbox.stuckHandlers().equals(List.of("hangs")) && elm.faults.contains("failed"));
         release.release(2);
         soon(() -> inbox.stuckHandlers().isEmpty());
+    }
+
+    @Test
+    void an_urgent_packet_overtakes_a_full_queue_of_a_handler() throws Exception {
+        var started = new Semaphore(0);
+        var release = new Semaphore(0);
+        List<Integer> order = new CopyOnWriteArrayList<>();
+        try (var worker = new SerialWorker("test", Inbox.HANDLER_TIMEOUT, elm.faults::add)) {
+            worker.offer(PacketPriority.BULK, () -> {
+                started.release();
+                release.acquire();
+            });
+            started.acquire();
+            long queued = IntStream.range(1, 1000)
+                    .filter(number -> worker.offer(PacketPriority.BULK, () -> order.add(number)))
+                    .count();
+            assertThat(queued).isEqualTo(448);
+            assertThat(worker.offer(PacketPriority.URGENT, () -> order.add(0))).isTrue();
+            release.release();
+            soon(() -> order.size() == 449);
+            assertThat(order).isSorted();
+        }
+    }
+
+    @Test
+    void a_flood_of_alerts_raises_few_events_and_does_not_hide_the_alert_of_another_member() {
+        Information alert = Information.of(Information.THREAT_ALERT, "{\"threat_type\":\"scan\"}")
+                .to(new Destination.Members(List.of(elm.id())));
+        for (int i = 0; i < 100; i++) {
+            oak.service.send(alert);
+        }
+        soon(() -> elm.events.size() + Collections.frequency(List.copyOf(elm.faults), "rate_limited") == 100);
+        assertThat(elm.events).hasSizeBetween(PacketService.REACTION_BURST, 99);
+        String id = ash.service.send(alert);
+        soon(() -> id.equals(elm.events.getLast().data().get("id")));
     }
 
     @Test
