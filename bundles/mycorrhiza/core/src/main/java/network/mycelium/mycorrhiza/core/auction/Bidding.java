@@ -47,10 +47,9 @@ final class Bidding {
             int request = bidders.remove();
             boolean admitted = objective.isAdmitted(request);
             long limit = admitted ? 2 * objective.worth : objective.worth;
-            int offer = work() < maxWork ? index.twoCheapest(request, limit) : Problem.NONE;
+            int offer = work() < maxWork ? index.cheapest(request, limit, step) : Problem.NONE;
             if (offer != Problem.NONE) {
-                long margin = index.secondCost() - index.bestCost();
-                place(request, offer, index.charge(problem.need[request], offer) + Math.max(margin, step));
+                place(request, offer, index.charge(problem.need[request], offer) + index.margin());
             } else if (admitted) {
                 // All admitted requests fit their first offers together, so this always succeeds.
                 place(request, objective.admitted[request], PINNED);

@@ -20,10 +20,6 @@ final class Lanes {
         needs = Arrays.stream(problem.need).mapToLong(this::pack).toArray();
     }
 
-    static boolean fits(long need, long capacity) {
-        return ((capacity - need) & GUARDS) == GUARDS;
-    }
-
     /// Negative exactly if the need fits.
     static long signIfFits(long need, long capacity) {
         return (~(capacity - need) & GUARDS) - 1;

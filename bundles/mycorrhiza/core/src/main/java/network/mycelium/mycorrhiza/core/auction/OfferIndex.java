@@ -8,14 +8,10 @@ import java.util.Arrays;
 final class OfferIndex {
     static final int BLOCK = 16;
 
-    /// The work of computing one cost, in comparisons of a scan.
-    static final int COST_WORK = 16;
+    private static final int SIGN = Long.SIZE - 1;
 
-    private enum Goal {
-        BEST,
-        TWO_BEST,
-        RAISE_ALL
-    }
+    /// The work of computing one cost, in comparisons of a scan.
+    private static final int COST_WORK = 16;
 
     /// A key is a cost, then the offer's number of requests, then its turn. The last two spread equal requests.
     private static final int COST_SHIFT = 32;
@@ -27,6 +23,8 @@ final class OfferIndex {
     /// Above every cost and charge.
     static final long UNLIMITED = 1L << 30;
 
+    private static final double MAX_CHARGE = UNLIMITED / 2.0;
+
     private final Problem problem;
     private final Lanes lanes;
     private final Capacity capacity;
@@ -34,7 +32,11 @@ final class OfferIndex {
     /// By offer and dimension, the charge for one unit.
     private final double[] rates;
 
+    private final int offerCount;
+
+    /// By offer, padded to whole blocks. No request allows the padding.
     private final long[] packed;
+
     private final long[] leastKey;
     private final long[] blockPacked;
     private final long[] blockKey;
@@ -42,10 +44,17 @@ final class OfferIndex {
     private final int[] firstRegion;
     private final int[] lastRegion;
 
+    /// By request, the result of its last search. Starting with it lets the next search skip more blocks.
+    private final int[] lastBest;
+
+    /// Set only during [#lowerRates], in which a search restores the rates of each offer below its limit.
     private double[] formerRates;
+
+    private long minMargin;
     private int best;
     private long bestKey;
     private long secondKey;
+    private long limitKey;
     private long work;
 
     /// Call [#capacityChanged] after each change of the capacity.
@@ -53,18 +62,21 @@ final class OfferIndex {
         this.problem = problem;
         this.lanes = lanes;
         this.capacity = capacity;
-        int offers = problem.offers.size();
-        int blocks = Math.ceilDiv(offers, BLOCK);
-        rates = new double[offers * Problem.DIMENSIONS];
-        packed = new long[offers];
-        leastKey = new long[offers];
+        offerCount = problem.offers.size();
+        int blocks = Math.ceilDiv(offerCount, BLOCK);
+        rates = new double[offerCount * Problem.DIMENSIONS];
+        packed = new long[blocks * BLOCK];
+        leastKey = new long[blocks * BLOCK];
         blockPacked = new long[blocks];
         blockKey = new long[blocks];
         blockPrice = new long[blocks];
+        lastBest = problem.emptyAssignment();
         firstRegion = new int[blocks];
         lastRegion = new int[blocks];
-        Arrays.setAll(packed, offer -> lanes.capacity(capacity, offer));
-        Arrays.setAll(leastKey, offer -> key(offer, capacity.holders(offer)));
+        for (int offer = 0; offer < offerCount; offer++) {
+            packed[offer] = lanes.capacity(capacity, offer);
+            leastKey[offer] = key(offer, capacity.holders(offer));
+        }
         for (int block = 0; block < blocks; block++) {
             blockPrice[block] = Arrays.stream(problem.price, block * BLOCK, end(block))
                     .min()
@@ -106,40 +118,46 @@ final class OfferIndex {
     void lowerRates(long[] least) {
         formerRates = rates.clone();
         Arrays.fill(rates, 0);
-        for (int offer = 0; offer < packed.length; offer++) {
+        for (int offer = 0; offer < offerCount; offer++) {
             update(offer, 0);
         }
         for (int request = 0; request < least.length; request++) {
-            search(request, least[request], Goal.RAISE_ALL);
+            search(request, least[request]);
         }
+        formerRates = null;
     }
 
     /// The charge for a need at an offer's rates, rounded down.
     long charge(long[] need, int offer) {
-        return (long) Math.min(UNLIMITED / 2.0, exactCharge(rates, need, offer));
+        return (long) Math.min(MAX_CHARGE, exactCharge(rates, need, offer));
     }
 
     /// The charge for all of the capacity, rounded up. The requests that fit one offer together never pay more.
     long totalCharge() {
         long total = 0;
         long[] all = new long[Problem.DIMENSIONS];
-        for (int offer = 0; offer < packed.length; offer++) {
+        for (int offer = 0; offer < offerCount; offer++) {
             for (int d = 0; d < all.length; d++) {
                 all[d] = capacity.left(offer, d);
             }
-            total += (long) Math.ceil(exactCharge(rates, all, offer));
+            // A rate for each byte of a huge offer would overflow the sum.
+            total += (long)
+                    Math.ceil(Math.min(exactCharge(rates, all, offer), MAX_CHARGE * (double) all[Problem.COUNT]));
         }
         return total;
     }
 
     /// The offer with the least cost plus charge below the limit, or [Problem#NONE].
     int cheapest(int request, long limit) {
-        return search(request, limit, Goal.BEST);
+        return cheapest(request, limit, UNLIMITED);
     }
 
-    /// As [#cheapest], and also finds [#secondCost].
-    int twoCheapest(int request, long limit) {
-        return search(request, limit, Goal.TWO_BEST);
+    /// As [#cheapest(int, long)], and also finds the [#margin]. A search is faster the larger `minMargin` is.
+    int cheapest(int request, long limit, long minMargin) {
+        this.minMargin = minMargin;
+        search(request, limit);
+        lastBest[request] = best;
+        return best;
     }
 
     /// The cost plus charge of the last search's best offer; the limit if there is none.
@@ -147,8 +165,9 @@ final class OfferIndex {
         return bestKey >> COST_SHIFT;
     }
 
-    long secondCost() {
-        return secondKey >> COST_SHIFT;
+    /// By how much the last search's second offer, or else its limit, exceeds the best. At least `minMargin`.
+    long margin() {
+        return Math.max(minMargin, (secondKey >> COST_SHIFT) - bestCost());
     }
 
     /// The blocks and offers examined so far: a measure of time that is equal on every node.
@@ -156,12 +175,16 @@ final class OfferIndex {
         return work;
     }
 
-    private int search(int request, long limit, Goal goal) {
+    private void search(int request, long limit) {
         best = Problem.NONE;
         bestKey = limit << COST_SHIFT;
         secondKey = bestKey;
+        limitKey = bestKey;
+        if (lastBest[request] != Problem.NONE) {
+            consider(request, lastBest[request]);
+        }
         for (int offer : problem.discounted[request]) {
-            consider(request, offer, goal);
+            consider(request, offer);
         }
         int region = problem.requestRegion[request];
         long near = problem.requestCost[request] << COST_SHIFT;
@@ -176,53 +199,65 @@ final class OfferIndex {
         while (to < firstRegion.length && firstRegion[to] <= region) {
             to++;
         }
-        scan(request, from, to, near, goal);
-        scan(request, 0, from, far, goal);
-        scan(request, to, blockKey.length, far, goal);
+        scan(request, from, to, near);
+        scan(request, 0, from, far);
+        scan(request, to, blockKey.length, far);
         work += blockKey.length + problem.discounted[request].length;
-        return best;
     }
 
-    private void scan(int request, int from, int to, long extra, Goal goal) {
+    /// Whether a block or offer qualifies is hard to predict, so the tests collect sign bits and do not branch.
+    private void scan(int request, int from, int to, long extra) {
         long need = lanes.need(request);
-        long maxPrice = problem.maxPrice[request];
-        long[] allowed = problem.allowed[request];
-        for (int block = from; block < to; block++) {
-            long limit = secondKey - extra;
-            if (blockKey[block] < limit
-                    && blockPrice[block] <= maxPrice
-                    && Lanes.fits(need, blockPacked[block])
-                    && allowed[block * BLOCK / Long.SIZE] != 0) {
-                work += BLOCK;
-                for (int offer = block * BLOCK, end = end(block); offer < end; offer++) {
-                    // One branch that is rarely taken, in place of two that are hard to predict.
-                    if (((leastKey[offer] - limit) & Lanes.signIfFits(need, packed[offer])) < 0) {
-                        consider(request, offer, goal);
-                        limit = secondKey - extra;
-                    }
+        long tooHigh = problem.maxPrice[request] + 1;
+        for (int first = from; first < to; first += Long.SIZE) {
+            long limit = limitKey - extra;
+            long blocks = 0;
+            for (int block = Math.min(to, first + Long.SIZE) - 1; block >= first; block--) {
+                long cheap = (blockKey[block] - limit) & (blockPrice[block] - tooHigh);
+                blocks = blocks << 1 | (cheap & Lanes.signIfFits(need, blockPacked[block])) >>> SIGN;
+            }
+            for (; blocks != 0; blocks &= blocks - 1) {
+                int block = first + Long.numberOfTrailingZeros(blocks);
+                if (blockKey[block] < limitKey - extra) {
+                    scanBlock(request, block * BLOCK, limitKey - extra);
                 }
             }
         }
     }
 
-    private void consider(int request, int offer, Goal goal) {
+    private void scanBlock(int request, int first, long limit) {
+        long need = lanes.need(request);
+        long offers = 0;
+        for (int k = 0; k < BLOCK; k++) {
+            offers |= ((leastKey[first + k] - limit) & Lanes.signIfFits(need, packed[first + k])) >>> SIGN << k;
+        }
+        work += BLOCK;
+        for (offers &= problem.allowed[request][first / Long.SIZE] >>> first; offers != 0; offers &= offers - 1) {
+            consider(request, first + Long.numberOfTrailingZeros(offers));
+        }
+    }
+
+    private void consider(int request, int offer) {
         if (offer == best || !problem.allows(request, offer)) {
             return;
         }
         work += COST_WORK;
         long cost = problem.cost(request, offer) + charge(problem.need[request], offer);
         long key = cost << COST_SHIFT | (leastKey[offer] & TIE_BREAK);
-        if (key < secondKey && capacity.fits(request, offer)) {
-            if (goal == Goal.RAISE_ALL) {
-                restoreRates(request, offer);
-            } else if (key < bestKey) {
-                secondKey = goal == Goal.TWO_BEST ? bestKey : key;
-                bestKey = key;
-                best = offer;
-            } else {
-                secondKey = key;
-            }
+        if (key >= limitKey || !capacity.fits(request, offer)) {
+            return;
         }
+        if (formerRates != null) {
+            restoreRates(request, offer);
+            return;
+        }
+        secondKey = Math.max(bestKey, key);
+        if (key < bestKey) {
+            bestKey = key;
+            best = offer;
+        }
+        // Once the second offer is close to the best, only a new best can change the margin.
+        limitKey = margin() == minMargin ? bestKey : secondKey;
     }
 
     /// Restores the part of an offer's former rates at which it costs the request the limit of the search.
@@ -262,6 +297,6 @@ final class OfferIndex {
     }
 
     private int end(int block) {
-        return Math.min(packed.length, (block + 1) * BLOCK);
+        return Math.min(offerCount, (block + 1) * BLOCK);
     }
 }

@@ -3,13 +3,13 @@ package network.mycelium.mycorrhiza.core.auction;
 /// The second stage of a round: an assignment, its value, and a bound on the value of every other assignment.
 final class Solution {
     /// The work after which no auction continues. Work is counted, because a clock would differ between nodes.
-    private static final long MAX_WORK = 400_000_000;
+    private static final long MAX_WORK = 150_000_000;
 
     /// Smaller rounds stop earlier, so that their time is in proportion.
     private static final long WORK_PER_INPUT = 20_000;
 
     /// The first and the smallest step of a bid, as parts of the worth.
-    private static final int FIRST_STEPS = 16;
+    private static final int FIRST_STEPS = 6;
 
     private static final int MAX_STEPS = 1024;
 
@@ -44,9 +44,12 @@ final class Solution {
         for (int steps = FIRST_STEPS; steps <= MAX_STEPS && !solution.isWithinOnePercent(); steps *= 2) {
             var bidding = new Bidding(objective, objective.worth / steps);
             bidding.run(workLeft);
-            solution.keepIfBetter(objective, bidding.assignment);
-            solution.bound = Math.min(solution.bound, Bounds.atRates(objective, bidding.index));
             workLeft -= bidding.work();
+            solution.keepIfBetter(objective, bidding.assignment);
+            // The rates of an auction that was cut short prove little, and take long to evaluate.
+            if (workLeft > 0) {
+                solution.bound = Math.min(solution.bound, Bounds.atRates(objective, bidding.index));
+            }
             // Half the step takes about twice the work.
             if (workLeft < 2 * bidding.work()) {
                 break;
