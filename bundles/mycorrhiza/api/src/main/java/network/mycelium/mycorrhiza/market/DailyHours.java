@@ -40,7 +40,7 @@ public record DailyHours(LocalTime from, LocalTime to, ZoneId zone) {
                     "Invalid hours \"%s\": expected a range such as 19:00-07:00, or always.".formatted(text));
         }
         var parsed = new DailyHours(time(hours, 1), time(hours, 3), zone);
-        if (parsed.isAlways() && !hours.group(3).equals("24")) {
+        if (parsed.isAlways() && (hours.group(1).equals("24") || !hours.group(3).equals("24"))) {
             throw new IllegalArgumentException(
                     "Invalid hours \"%s\": the range is empty. Use always for the whole day.".formatted(text));
         }

@@ -2,13 +2,13 @@ package network.mycelium.mycorrhiza.market;
 
 /// How soon a request needs capacity. Urgency changes the order in line; it never ends another member's grant.
 public enum Urgency {
-    /// Half the priority of [#NORMAL].
+    /// 0.8 times the priority of [#NORMAL].
     LOW,
     /// The default.
     NORMAL,
-    /// Twice the priority of [#NORMAL].
+    /// 1.25 times the priority of [#NORMAL].
     HIGH,
-    /// Four times the priority of [#NORMAL].
+    /// 1.5 times the priority of [#NORMAL].
     CRITICAL;
 
     /// Parses `low`, `normal`, `high` or `critical`, in any letter case.
