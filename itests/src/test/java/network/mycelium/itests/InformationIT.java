@@ -243,6 +243,7 @@ class InformationIT {
     void an_unloaded_node_leaves_nothing_behind_and_is_listed_as_unreached() throws Exception {
         String stored = json(sender, "info", "publish", "note", "{}", "--to", "node2", "--ack")
                 .getString("id");
+        bystander.send("info", "follow", "audio").ok();
         bystander.send("component", "unload", "mesh").ok();
         Answer partial = sender.send("info", "publish", "note", "{}", "--to", "node1,node2", "--ack");
         assertThat(partial.exit()).isEqualTo(1);
@@ -251,6 +252,7 @@ class InformationIT {
 
         bystander.send("component", "load", "mesh").ok();
         bystander.send("info", "get", stored).ok();
+        assertThat(json(bystander, "info", "follow").getJSONArray("interests")).containsExactly("audio");
         sender.send("info", "publish", "note", "{}", "--to", "node2", "--ack").ok();
     }
 }

@@ -1,6 +1,5 @@
 package network.mycelium.mycorrhiza.provider.mesh.info;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +26,7 @@ import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.node.metrics.Metrics;
 import network.mycelium.storage.Database;
-import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.storage.Stores;
 import network.mycelium.trust.Trust;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -64,7 +63,6 @@ public final class PacketComponent implements MetricSource, HealthCheck {
     volatile List<NodeEventListener> listeners = List.of();
 
     private final Metrics metrics = new Metrics();
-    private final ControlLoop restore;
     private final ServiceRegistration<Propagation> registration;
     private volatile InfoConfig config;
 
@@ -76,6 +74,7 @@ public final class PacketComponent implements MetricSource, HealthCheck {
             @Reference NetworkIdentity identity,
             @Reference MeshView view,
             @Reference Database database,
+            @Reference Stores stores,
             BundleContext context,
             InfoConfig config) {
         this.config = config;
@@ -87,19 +86,12 @@ public final class PacketComponent implements MetricSource, HealthCheck {
                 identity,
                 view,
                 database,
+                stores,
                 new Services(),
                 () -> this.config,
                 reason -> faults.with(reason).add());
         service.start(host, pubSub);
-        restore = ControlLoop.adaptive("info-interests", Duration.ofSeconds(10), this::restoreInterests);
-        restore.start();
         registration = context.registerService(Propagation.class, service, null);
-    }
-
-    private Duration restoreInterests() {
-        service.restoreInterests();
-        restore.close();
-        return ControlLoop.UNTIL_WOKEN;
     }
 
     @Modified
@@ -110,7 +102,6 @@ public final class PacketComponent implements MetricSource, HealthCheck {
     @Deactivate
     void deactivate() {
         registration.unregister();
-        restore.close();
         service.close();
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,6 +30,7 @@ import network.mycelium.mycorrhiza.mesh.Packet;
 import network.mycelium.mycorrhiza.mesh.Propagation;
 import network.mycelium.mycorrhiza.provider.mesh.topology.MeshView;
 import network.mycelium.storage.Database;
+import network.mycelium.storage.Stores;
 import network.mycelium.support.rate.TokenBuckets;
 
 /// Joins the router, the store and the built-in handlers of one node. Thread-safe.
@@ -54,6 +54,7 @@ final class PacketService implements Propagation, AutoCloseable {
     private final OptionalServices services;
     private final Supplier<InfoConfig> config;
     private final AlertHandler alerts;
+    private final FollowedInterests interests;
     private final Consumer<String> faults;
     /// Orders the packets whose content depends on this node's earlier packets.
     private final Object sequence = new Object();
@@ -64,6 +65,7 @@ final class PacketService implements Propagation, AutoCloseable {
             NetworkIdentity identity,
             MeshView view,
             Database database,
+            Stores stores,
             OptionalServices services,
             Supplier<InfoConfig> config,
             Consumer<String> faults) {
@@ -76,6 +78,7 @@ final class PacketService implements Propagation, AutoCloseable {
         var codec = new PacketCodec(envelopes, network);
         store = new PacketStore(
                 database, network, () -> (long) Math.clamp(config.get().retention_mib(), 1, 256) << 20);
+        interests = new FollowedInterests(stores, view);
         inbox = new Inbox(store, faults);
         router = new NodeRouter(host, codec, view, identity, this::satisfies, inbox::offer);
         alerts = new AlertHandler(codec, store, services);
@@ -89,6 +92,7 @@ final class PacketService implements Propagation, AutoCloseable {
         handle(Vote.TYPE, (packet, _) -> polls.check(packet));
         Set<String> records = Set.of(Information.KNOWLEDGE_DISCOVERY, Information.CONSCIOUSNESS_SYNC);
         inbox.subscribe("auto-pin", records, PIN_TIMEOUT, (packet, _) -> pinIfWanted(packet.id()));
+        interests.restore();
         router.start(host, pubSub, network);
     }
 
@@ -223,31 +227,14 @@ final class PacketService implements Propagation, AutoCloseable {
                         new IllegalArgumentException("This node has not sent the packet %s recently.".formatted(id)));
     }
 
-    /// Puts the stored interests on the card.
-    synchronized void restoreInterests() {
-        List<String> interests = store.interests();
-        if (!interests.isEmpty()) {
-            view.interests(interests);
-        }
-    }
-
     @Override
-    public synchronized void follow(String interest) {
-        Set<String> interests = new TreeSet<>(store.interests());
+    public void follow(String interest) {
         interests.add(interest);
-        view.interests(interests);
-        store.interests(interests);
     }
 
     @Override
-    public synchronized boolean unfollow(String interest) {
-        Set<String> interests = new TreeSet<>(store.interests());
-        boolean followed = interests.remove(interest);
-        if (followed) {
-            view.interests(interests);
-            store.interests(interests);
-        }
-        return followed;
+    public boolean unfollow(String interest) {
+        return interests.remove(interest);
     }
 
     private static int checkedLimit(int limit) {

@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ import network.mycelium.node.command.TerminalText;
 import network.mycelium.storage.Database;
 import network.mycelium.support.json.Fields;
 
-/// The packets, interests and counted offences of this node in its database. Thread-safe.
+/// The packets and counted offences of this node in its database. Thread-safe.
 final class PacketStore {
     private static final List<Database.Migration> MIGRATIONS = List.of(new Database.Migration(1, """
             CREATE TABLE mesh_packets (
@@ -46,7 +45,6 @@ final class PacketStore {
               envelope VARCHAR(55000) NOT NULL
             );
             CREATE INDEX mesh_packets_subject ON mesh_packets (kind, subject, version);
-            CREATE TABLE mesh_interests (name VARCHAR(64) PRIMARY KEY);
             CREATE TABLE mesh_offences (
               offender VARCHAR(80) NOT NULL,
               epoch_day BIGINT NOT NULL,
@@ -257,19 +255,6 @@ final class PacketStore {
     synchronized void release(KnowledgeRecord value) {
         ready().update("UPDATE mesh_packets SET held = FALSE WHERE id = :id", Map.of("id", value.id()));
         supersede(value.name());
-    }
-
-    List<String> interests() {
-        return ready().query(Name.class, "SELECT name FROM mesh_interests ORDER BY name", Map.of()).stream()
-                .map(Name::name)
-                .toList();
-    }
-
-    void interests(Collection<String> names) {
-        ready().transaction(all -> {
-            all.update("DELETE FROM mesh_interests", Map.of());
-            names.forEach(name -> all.update("INSERT INTO mesh_interests (name) VALUES (:name)", Map.of("name", name)));
-        });
     }
 
     /// Records that a member misbehaved on a day, and forgets the days before `oldest`.

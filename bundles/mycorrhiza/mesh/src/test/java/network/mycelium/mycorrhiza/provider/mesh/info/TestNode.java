@@ -25,6 +25,8 @@ import network.mycelium.node.command.Access;
 import network.mycelium.node.event.NodeEvent;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.storage.Database;
+import network.mycelium.storage.Log;
+import network.mycelium.storage.Stores;
 import network.mycelium.storage.provider.JdbiDatabase;
 import network.mycelium.trust.Trust;
 import org.h2.jdbcx.JdbcDataSource;
@@ -46,6 +48,20 @@ final class TestNode implements OptionalServices, MeshView, AutoCloseable {
 
     private final List<TestNode> all;
     private final Host host;
+    private final List<byte[]> records = new CopyOnWriteArrayList<>();
+    private final Log log = Fakes.of(
+            Log.class,
+            Map.of(
+                    "first", _ -> 0L,
+                    "next", _ -> (long) records.size(),
+                    "read", _ -> List.of(records.getLast()),
+                    "truncateBefore", Fakes.doing(_ -> {}),
+                    "append",
+                            a -> {
+                                records.add((byte[]) a.getFirst());
+                                return records.size() - 1L;
+                            }));
+    private final Stores stores = Fakes.of(Stores.class, Map.of("log", _ -> log));
     private volatile NodeCard card;
     private volatile Topic.Validator validator;
 
@@ -99,9 +115,8 @@ final class TestNode implements OptionalServices, MeshView, AutoCloseable {
                         "validate", Fakes.doing(a -> validator = (Topic.Validator) a.getFirst()),
                         "close", Fakes.doing(_ -> validator = _ -> Topic.Verdict.IGNORE),
                         "publish", Fakes.doing(a -> publish((byte[]) a.getFirst()))));
-        service = new PacketService(host, signer, identity(), this, database, this, () -> config, faults::add);
+        service = new PacketService(host, signer, identity(), this, database, stores, this, () -> config, faults::add);
         service.start(host, Fakes.of(PubSub.class, Map.of("join", _ -> topic)));
-        service.restoreInterests();
     }
 
     private void publish(byte[] data) {
