@@ -48,6 +48,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.event.NodeEventListener;
+import network.mycelium.node.resources.Grants;
 import network.mycelium.node.status.NodeStatus;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.support.loop.ControlLoop;
@@ -68,7 +69,6 @@ import org.osgi.service.metatype.annotations.Designate;
 @Designate(ocd = DirectorConfig.class)
 public final class NetworkDirector implements Director, ReconcileProgress {
     private static final Logger LOG = System.getLogger(NetworkDirector.class.getName());
-    private static final Duration PERIOD = Duration.ofSeconds(1);
     /// A directive makes every member report at nearly the same time. One pass serves many of these reports.
     private static final Duration GATHER = Duration.ofMillis(250);
 
@@ -97,7 +97,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     private final long booted;
     /// There while this node belongs to a network.
     private final Path genesis;
-    private final ControlLoop loop = ControlLoop.every("director", PERIOD, this::reconcile);
+    private final ControlLoop loop = ControlLoop.every("director", Duration.ofSeconds(1), this::reconcile);
     private final long startedNanos = System.nanoTime();
     private final List<AutoCloseable> listening = new ArrayList<>();
     private final DirectionNews news = new DirectionNews();
@@ -131,7 +131,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
             @Reference DirectedComponents directedComponents,
             @Reference Fencing fencing,
             @Reference RepositoryIndex indexes,
-            @Reference NodeLedger ledger) {
+            @Reference NodeLedger ledger,
+            @Reference Grants grants) {
         this.ledger = ledger;
         this.host = host;
         this.identity = identity;
@@ -158,7 +159,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         var trials = new RolloutStateFile(state.resolve("rollouts"));
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
-        this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger);
+        this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger, grants);
     }
 
     @Activate
@@ -221,7 +222,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         Map<String, String> unfenced = fenced.problems();
         unfenced.keySet().removeIf(component -> !holders(component).isEmpty());
         var running = OwnReport.of(reconciler.running(), directedComponents.problems(), unfenced);
-        reports.publish(running, own, outcome.elsewhere(), maintained, status, config);
+        reports.publish(running, own, outcome.elsewhere(), maintained, status, signed.given(), config);
     }
 
     @Override

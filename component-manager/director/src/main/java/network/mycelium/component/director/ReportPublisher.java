@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.instance.InstanceDirection;
+import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.HostPlatform;
 import network.mycelium.component.director.member.Machine;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.rollout.Rollouts;
 import network.mycelium.component.director.state.NodeLedger;
 import network.mycelium.identity.Presence;
+import network.mycelium.node.resources.Grants;
 import network.mycelium.node.status.NodeStatus;
 
 /// Publishes this node's state to the other members whenever it changes. Not thread-safe.
@@ -25,12 +28,19 @@ final class ReportPublisher {
     private final InstanceDirection instances;
     private final Rollouts rollouts;
     private final NodeLedger ledger;
+    private final Grants grants;
     private final Machine machine = new Machine();
     private final HostPlatform platform = new HostPlatform();
     private byte[] last = {};
 
     ReportPublisher(
-            Presence presence, Resources resources, InstanceDirection instances, Rollouts rollouts, NodeLedger ledger) {
+            Presence presence,
+            Resources resources,
+            InstanceDirection instances,
+            Rollouts rollouts,
+            NodeLedger ledger,
+            Grants grants) {
+        this.grants = grants;
         this.presence = presence;
         this.resources = resources;
         this.instances = instances;
@@ -47,6 +57,7 @@ final class ReportPublisher {
             Set<String> elsewhere,
             Optional<Instant> maintained,
             NodeStatus status,
+            List<Directive> directives,
             DirectorConfig config) {
         List<Running> running = new ArrayList<>(components);
         running.addAll(instances.report(running));
@@ -58,7 +69,8 @@ final class ReportPublisher {
         byte[] report = new NodeState(running, maintained, taken, untaken, resources)
                 .withListed(listed)
                 .with(platform.addTo(status == null ? Map.of() : status.report()))
-                .with(machine.offer(config.instance_memory_percent(), config.instance_devices()))
+                .with(machine.offer(config.instance_memory_percent(), config.instance_devices())
+                        .withGrants(GrantSelector.reported(grants.provided(), directives)))
                 .withLedger(ledger.digest())
                 .toBytes();
         if (!Arrays.equals(report, last)) {

@@ -32,6 +32,7 @@ import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.resources.Grants;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryIndex;
 import org.osgi.framework.Bundle;
@@ -98,7 +99,8 @@ final class FakeNetwork {
                 directed,
                 fencing,
                 indexes(),
-                ledger(context, host));
+                ledger(context, host),
+                only(Grants.class, Map.of("provided", _ -> List.of())));
     }
 
     /// No instance of these tests stores data, so nothing is signed.

@@ -125,7 +125,8 @@ public record Deployment(
                 security, pod, machine);
         // The ID of a container is a hash of this list, so a built-in driver adds nothing to it.
         List<Object> driven = driver.isBuiltIn() ? parts : List.of(parts, driver);
-        return job.isEmpty() ? driven : List.of(driven, job.get());
+        List<Object> granted = placement.grant().isEmpty() ? driven : List.of(driven, placement.grant());
+        return job.isEmpty() ? granted : List.of(granted, job.get());
     }
 
     /// The DNS name and host name of a replica. Two revisions that run side by side have different replica names.

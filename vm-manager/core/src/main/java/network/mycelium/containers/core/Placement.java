@@ -9,8 +9,14 @@ import java.util.Map;
 /// @param labels that a node has all
 /// @param spread a label such as `zone`, over whose values replicas are spread; empty: over nodes
 /// @param most replicas for each value of that label; 0: any
+/// @param grant the ID of the market request in whose grant it runs; empty for none
 public record Placement(
-        List<String> roles, Map<String, String> labels, String spread, int most, List<Preference> prefer) {
+        List<String> roles,
+        Map<String, String> labels,
+        String spread,
+        int most,
+        List<Preference> prefer,
+        String grant) {
     /// @param members a peer id, or `KEY=VALUE` for all that have this label
     /// @param weight 1 to 100
     public record Preference(String members, int weight) {}

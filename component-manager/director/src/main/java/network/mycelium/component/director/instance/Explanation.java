@@ -14,6 +14,7 @@ import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Candidate;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Ordinals;
+import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.state.StateView;
@@ -120,7 +121,11 @@ public final class Explanation {
             return "has %s access, and standard is needed"
                     .formatted(one.member().access().name().toLowerCase(java.util.Locale.ROOT));
         }
-        String unselected = unselected(one, directive.selector());
+        if (!GrantSelector.selects(directive, one.state().offer())) {
+            return "does not provide the grant %s to its signer"
+                    .formatted(GrantSelector.grant(directive).orElseThrow());
+        }
+        String unselected = unselected(one, GrantSelector.rest(directive.selector()));
         if (!unselected.isEmpty()) {
             return unselected;
         }

@@ -22,6 +22,7 @@ import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.Ordinals;
 import network.mycelium.component.ReplicaLayout;
+import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
@@ -225,8 +226,8 @@ public final class LocalInstances {
                         ReplicaCounts.with(settings, placement.replicas(key).get(view.self())),
                         part);
             }
-        } else if (had != null && isExclusive) {
-            // No other node takes over from this one, so there is nothing to wait for.
+        } else if (had != null && (isExclusive || lacksGrant(directive, view))) {
+            // No other node takes over from this one, or it may not run here meanwhile: there is nothing to wait for.
             due.remove(key);
         } else if (had != null) {
             boolean isInTheWay = !placement.hasRoomBeside(view.self(), directive);
@@ -242,6 +243,11 @@ public final class LocalInstances {
         } else {
             due.remove(key);
         }
+    }
+
+    private static boolean lacksGrant(Directive directive, NetworkView view) {
+        LiveMember self = view.living().get(view.self());
+        return self != null && !GrantSelector.selects(directive, self.state().offer());
     }
 
     /// How many replicas this node runs: those placed here, and any surplus until other nodes have taken it over.

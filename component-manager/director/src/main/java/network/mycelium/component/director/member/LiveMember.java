@@ -30,7 +30,9 @@ public record LiveMember(
 
     /// Whether a directive's selector selects it, and it takes part at all.
     public boolean isSelected(Directive directive) {
-        return takesPart(member) && directive.selector().selects(roles, member.labels(), state.resources());
+        return takesPart(member)
+                && GrantSelector.selects(directive, state.offer())
+                && GrantSelector.rest(directive.selector()).selects(roles, member.labels(), state.resources());
     }
 
     /// Whether it runs one of these versions of a component.

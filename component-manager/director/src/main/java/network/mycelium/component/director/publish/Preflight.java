@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Running;
+import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.Versions;
@@ -55,9 +56,12 @@ public final class Preflight {
         if (living.stream().anyMatch(one -> one.isSelected(directive))) {
             return;
         }
-        Selector selector = directive.selector();
+        Selector selector = GrantSelector.rest(directive.selector());
         String what = "It selects no member that is reachable";
-        if (!selector.roles().isEmpty() && none(living, one -> has(one, selector))) {
+        if (none(living, one -> GrantSelector.selects(directive, one.state().offer()))) {
+            all.add("%s: none provides the grant %2$s now. See `market why %2$s`."
+                    .formatted(what, GrantSelector.grant(directive).orElseThrow()));
+        } else if (!selector.roles().isEmpty() && none(living, one -> has(one, selector))) {
             all.add("%s: none has the role %s; there are: %s."
                     .formatted(
                             what,

@@ -21,9 +21,12 @@ import network.mycelium.containers.provider.namespace.Quota;
 import network.mycelium.containers.provider.namespace.QuotaLedger;
 import network.mycelium.containers.provider.namespace.TenantRules;
 import network.mycelium.containers.provider.namespace.Tenants;
+import network.mycelium.node.resources.GrantSource;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// The view of all signed deployments that the checks before signing and the checks on the nodes share. Thread-safe.
 @Component(service = {Admission.class, DocumentAdmission.class})
@@ -33,6 +36,11 @@ public final class Admission implements DocumentAdmission {
     private final DeploymentDirectives directives;
     /// Guarded by this.
     private final Directed directed = new Directed();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile GrantSource market;
+
+    private final GrantAdmission grants = new GrantAdmission(() -> Optional.ofNullable(market));
 
     @Activate
     public Admission(@Reference Engine engine, @Reference Director director, @Reference Tenants tenants) {
@@ -93,12 +101,13 @@ public final class Admission implements DocumentAdmission {
             security.putIfAbsent("userNamespace", true);
             all.put("security", security);
         }
-        return all;
+        return grants.withDefaults(all);
     }
 
     @Override
     public void check(Deployment deployment, List<Deployment> planned) {
         deployment.job().filter(Job::isScheduled).ifPresent(job -> CronSchedule.check(job.schedule()));
+        grants.check(deployment, () -> Stream.concat(signed().values().stream(), planned.stream()));
         if (!deployment.dependsOn().isEmpty()) {
             DependencyGraph graph = graph();
             planned.forEach(each -> graph.deployments().put(each.instance(), each));

@@ -68,6 +68,7 @@ final class DeploymentWords {
                         "Priority class; a lower class is preempted when capacity is short")
                 .option("--roles ROLE,...", "Run only on nodes with one of these roles")
                 .option("--labels KEY=VALUE,...", KEY_VALUES, "Run only on nodes with all of these labels")
+                .option("--grant ID", "Run in the grant of this node's market request; none leaves the grant")
                 .option("--spread LABEL", "Spread replicas over the values of this node label, such as zone")
                 .option(
                         "--update|--strategy STRATEGY",
@@ -186,6 +187,12 @@ final class DeploymentWords {
         }
         if (a.has("--labels")) {
             placement.put("labels", a.pairs("--labels"));
+        }
+        if (a.has("--grant")) {
+            if (a.text("--grant").isEmpty()) {
+                throw new UsageException("Missing ID in --grant. `market requests` lists this node's requests.");
+            }
+            placement.put("grant", a.text("--grant").equals("none") ? "" : a.text("--grant"));
         }
         if (a.has("--spread")) {
             placement.put("spread", a.text("--spread"));

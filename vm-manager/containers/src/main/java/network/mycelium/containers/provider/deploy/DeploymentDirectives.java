@@ -26,6 +26,7 @@ import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.node.resources.Grants;
 
 /// Deployments as what is signed for the whole network. Thread-safe.
 public final class DeploymentDirectives {
@@ -226,7 +227,7 @@ public final class DeploymentDirectives {
         return new Directive(
                         Directed.COMPONENT,
                         "",
-                        new Selector(placement.roles(), placement.labels()),
+                        selector(placement),
                         places(deployment),
                         deployment.serviceClass().priority(),
                         before == null ? Optional.empty() : rollout(deployment, before),
@@ -246,6 +247,14 @@ public final class DeploymentDirectives {
                         ReplicaLayouts.spread(deployment),
                         preferences(deployment))
                 .with(State.of(state(deployment)));
+    }
+
+    private static Selector selector(Placement placement) {
+        Map<String, String> labels = new LinkedHashMap<>(placement.labels());
+        if (!placement.grant().isEmpty()) {
+            labels.put(Grants.LABEL, placement.grant());
+        }
+        return new Selector(placement.roles(), labels);
     }
 
     private static State.Kind state(Deployment deployment) {
@@ -276,7 +285,12 @@ public final class DeploymentDirectives {
     }
 
     private Optional<Rollout> rollout(Deployment deployment, Directive before) {
-        boolean same = standing(before).deployment().container().equals(deployment.container());
+        Deployment old = standing(before).deployment();
+        if (!old.placement().grant().equals(deployment.placement().grant())) {
+            // A rollback restores the document but not the selector, so it could not return to the old grant.
+            return Optional.empty();
+        }
+        boolean same = old.container().equals(deployment.container());
         boolean isOne = deployment.singleton() && !deployment.replication().stateful();
         if (same || deployment.job().isPresent() || before.count() == 0 || deployment.replicas() == 0 || isOne) {
             return Optional.empty();

@@ -1,46 +1,91 @@
 package network.mycelium.containers.provider.driver;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import network.mycelium.component.Director;
+import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.node.resources.ResourcesException;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /// What a deployment takes of its node and of the network before it runs. Thread-safe.
-record Claims(Resources resources, Fencing fencing) {
-    private static final String GPU = "gpu";
+@Component(service = Claims.class)
+public final class Claims {
+    private static final Logger LOG = System.getLogger(Claims.class.getName());
 
+    private final Resources resources;
+    private final Grants grants;
+    private final Director director;
+    private final Fencing fencing;
+
+    @Activate
+    public Claims(
+            @Reference Resources resources,
+            @Reference Grants grants,
+            @Reference Director director,
+            @Reference Fencing fencing) {
+        this.resources = resources;
+        this.grants = grants;
+        this.director = director;
+        this.fencing = fencing;
+    }
+
+    /// @param restart called when the deployment's grant ends; the next start then waits
     /// @throws UnfitException if there is no room, with both numbers
-    void reserve(Deployment deployment, CleanupStack ends) throws UnfitException {
-        Map<Resource, Long> amounts = new EnumMap<>(Resource.class);
-        if (deployment.requests().memoryMiB() > 0) {
-            amounts.put(Resource.MEMORY, deployment.requests().memoryMiB() << 20);
-        }
-        long thousandths = Math.round(deployment.requests().processors() * 1000);
-        if (thousandths > 0) {
-            amounts.put(Resource.PROCESSORS, thousandths);
-        }
-        long gpus = deployment.resources().devices().stream()
-                .filter(device -> device.startsWith(GPU))
-                .count();
-        if (gpus > 0) {
-            amounts.put(Resource.GPUS, gpus);
-        }
-        if (amounts.isEmpty()) {
-            return;
-        }
+    /// @throws WaitingException if this node does not provide the deployment's grant
+    void reserve(Deployment deployment, CleanupStack ends, Runnable restart) throws UnfitException, WaitingException {
+        Map<Resource, Long> amounts = ReplicaAmounts.of(deployment);
+        String purpose = "container " + deployment.instance();
+        String grant = deployment.placement().grant();
         try {
-            ends.add(resources.reserve("container " + deployment.instance(), amounts));
+            if (!grant.isEmpty()) {
+                ends.add(grants.reserveIn(provided(deployment), purpose, amounts, () -> {
+                    LOG.log(Level.INFO, "Stopping {0}, because the grant {1} has ended", deployment.instance(), grant);
+                    restart.run();
+                }));
+            } else if (!amounts.isEmpty()) {
+                ends.add(resources.reserve(purpose, amounts));
+            }
         } catch (ResourcesException e) {
             throw new UnfitException(e.getMessage(), e);
+        } catch (NoSuchElementException _) {
+            throw withoutGrant(grant);
         }
+    }
+
+    /// Members choose the IDs of their requests, so a grant counts only if its holder signed the deployment.
+    private Grants.Provided provided(Deployment deployment) throws WaitingException {
+        String id = deployment.placement().grant();
+        List<String> signers = director.directives().stream()
+                .filter(each -> each.component().equals(Directed.COMPONENT)
+                        && each.instance().equals(deployment.instance()))
+                .flatMap(each -> each.signers().stream())
+                .toList();
+        return grants.provided().stream()
+                .filter(grant -> grant.id().equals(id) && signers.contains(grant.holder()))
+                .findFirst()
+                .orElseThrow(() -> withoutGrant(id));
+    }
+
+    private static WaitingException withoutGrant(String id) {
+        return new WaitingException(
+                InstanceHealth.State.STARTING,
+                "waits for the grant %s, which this node does not provide".formatted(id));
     }
 
     /// What runs once stops with its fence, even if this process does not live to see it. Empty for all else.

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
@@ -34,7 +33,6 @@ import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.oci.InitProgram;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Mount;
-import network.mycelium.node.resources.Resources;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -53,12 +51,11 @@ public final class ContainerDriver implements RuntimeDriver {
     @Activate
     public ContainerDriver(
             @Reference Engine engine,
-            @Reference Resources resources,
-            @Reference Fencing fencing,
+            @Reference Claims claims,
             @Reference PinnedVolumes volumes,
             @Reference GivenValues values) {
         this.engine = engine;
-        this.claims = new Claims(resources, fencing);
+        this.claims = claims;
         this.volumes = volumes;
         this.values = values;
     }
@@ -78,7 +75,7 @@ public final class ContainerDriver implements RuntimeDriver {
         var ends = new CleanupStack();
         boolean done = false;
         try {
-            claims.reserve(deployment, ends);
+            claims.reserve(deployment, ends, context::restart);
             requireInit(deployment);
             Map<String, LocalImage> images = new HashMap<>();
             for (String name : deployment.images()) {
@@ -193,8 +190,12 @@ public final class ContainerDriver implements RuntimeDriver {
             ends.add(volumes.adopt(deployment));
             ends.add(values.hand(deployment, container.id(), changed));
             try {
-                claims.reserve(deployment, ends);
+                claims.reserve(deployment, ends, restart);
             } catch (UnfitException e) {
+                if (!deployment.placement().grant().isEmpty()) {
+                    // Without its part of the grant, nothing would stop it when that ends.
+                    throw e;
+                }
                 // It runs already: nothing is won by stopping it for the books.
                 LOG.log(Level.WARNING, "{0} keeps running without a reservation: {1}", container.id(), e.getMessage());
             }

@@ -9,13 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.component.InstanceHealth;
-import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.driver.Task;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
-import network.mycelium.node.resources.Resources;
 
 /// The task drivers of other bundles, and their tasks. Thread-safe.
 public final class ExternalDrivers {
@@ -37,8 +35,8 @@ public final class ExternalDrivers {
     /// In the order of registration. Guarded by this, as are the tasks.
     private final List<Registered> drivers = new ArrayList<>();
 
-    public ExternalDrivers(Resources resources, Fencing fencing) {
-        this.claims = new Claims(resources, fencing);
+    public ExternalDrivers(Claims claims) {
+        this.claims = claims;
     }
 
     public void add(TaskDriver driver) {
@@ -76,7 +74,7 @@ public final class ExternalDrivers {
         var cleanup = new CleanupStack();
         boolean done = false;
         try {
-            claims.reserve(deployment, cleanup);
+            claims.reserve(deployment, cleanup, context::restart);
             Task task = Objects.requireNonNull(
                     registered.driver.start(context), "The task driver %s returned no task".formatted(name));
             var container = new ExternalContainer(task, deployment, context);

@@ -6,7 +6,6 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.component.InstanceHealth;
-import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
@@ -16,7 +15,6 @@ import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
-import network.mycelium.node.resources.Resources;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -41,8 +39,7 @@ public final class TaskDrivers implements TaskLauncher {
     public TaskDrivers(
             @Reference Engine engine,
             @Reference GivenValues values,
-            @Reference Resources resources,
-            @Reference Fencing fencing,
+            @Reference Claims claims,
             @Reference StartGuard guard,
             @Reference ContainerDriver containers,
             @Reference VmDriver vms) {
@@ -50,7 +47,7 @@ public final class TaskDrivers implements TaskLauncher {
         this.values = values;
         this.guard = guard;
         this.builtIn = Map.of(containers.name(), containers, vms.name(), vms);
-        this.external = new ExternalDrivers(resources, fencing);
+        this.external = new ExternalDrivers(claims);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)

@@ -12,7 +12,6 @@ import java.util.Optional;
 import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.fence.Fence;
-import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.document.Document;
@@ -30,7 +29,6 @@ import network.mycelium.containers.provider.machine.WantedVm;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.Restart;
-import network.mycelium.node.resources.Resources;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -51,13 +49,12 @@ public final class VmDriver implements RuntimeDriver {
             @Reference Engine containers,
             @Reference MachineEngine engine,
             @Reference Endophytes endophytes,
-            @Reference Resources resources,
-            @Reference Fencing fencing,
+            @Reference Claims claims,
             @Reference Director director) {
         this.containers = containers;
         this.engine = engine;
         this.endophytes = endophytes;
-        this.claims = new Claims(resources, fencing);
+        this.claims = claims;
         this.director = director;
     }
 
@@ -82,7 +79,7 @@ public final class VmDriver implements RuntimeDriver {
         var ends = new CleanupStack();
         boolean done = false;
         try {
-            claims.reserve(deployment, ends);
+            claims.reserve(deployment, ends, context::restart);
             WantedVm wanted = wanted(deployment, document);
             endophytes.uncopied(deployment.instance());
             Machine machine = context.interruptibly(() -> engine.start(engine.spec(deployment), wanted));
@@ -119,8 +116,8 @@ public final class VmDriver implements RuntimeDriver {
     /// It runs already: nothing is won by stopping it for the books.
     private void reserve(Deployment deployment, CleanupStack ends) {
         try {
-            claims.reserve(deployment, ends);
-        } catch (UnfitException e) {
+            claims.reserve(deployment, ends, () -> {});
+        } catch (UnfitException | WaitingException e) {
             LOG.log(
                     Level.WARNING,
                     "{0} keeps running without a reservation: {1}",

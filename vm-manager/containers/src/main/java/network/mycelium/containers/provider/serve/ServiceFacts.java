@@ -15,6 +15,7 @@ import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Endpoint.Selection;
+import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.directory.StableDirectory;
 import network.mycelium.containers.provider.machine.MachineNetwork;
@@ -85,7 +86,7 @@ final class ServiceFacts implements AutoCloseable {
                     here.getOrDefault(key, List.of()),
                     hasReplicas ? announced.apply(key) : List.of(),
                     deployment.endpoint().selection() == Selection.LOAD_BASED ? loads : Map.of(),
-                    deployment.publishes() && isSelected(directive, nodes),
+                    deployment.publishes() && isSelected(deployment.placement(), nodes),
                     Optional.ofNullable(allowed.get(deployment.namespace()))));
         });
         watch(watched);
@@ -97,14 +98,16 @@ final class ServiceFacts implements AutoCloseable {
                 || (deployment.publishes() && !deployment.placement().roles().isEmpty());
     }
 
-    private boolean isSelected(Directive directive, List<NodeReport> nodes) {
+    /// A grant limits where the replicas run, not where their ports are published.
+    private boolean isSelected(Placement placement, List<NodeReport> nodes) {
         List<String> roles = nodes.stream()
                 .filter(report -> report.peer().equals(node))
                 .flatMap(report -> report.roles().stream())
                 .toList();
         Map<String, String> labels =
                 identity.member(PeerId.parse(node)).map(Member::labels).orElse(Map.of());
-        return directive.selector().selects(roles, labels, directive.selector().least());
+        return new Directive.Selector(placement.roles(), placement.labels())
+                .selects(roles, labels, Directive.Resources.NONE);
     }
 
     private int wanted(Deployment deployment, Directive directive) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.TaskStatus;
@@ -15,10 +16,12 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.driver.Task;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
+import network.mycelium.containers.provider.driver.Claims;
 import network.mycelium.containers.provider.driver.ExternalDrivers;
 import network.mycelium.containers.provider.driver.TaskReport;
 import network.mycelium.containers.provider.driver.WaitingException;
 import network.mycelium.node.Fakes;
+import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resources;
 import org.junit.jupiter.api.Test;
@@ -31,8 +34,11 @@ class ExternalDriverTest {
             {"name": "sum", "image": "sum.wasm", "driver": "wasm", "driverOptions": {"fuel": "9"}, "restart": "%s"}""";
 
     private final List<String> events = new ArrayList<>();
-    private final ExternalDrivers drivers = new ExternalDrivers(
-            Fakes.of(Resources.class, Map.of("reserve", _ -> reservation())), Fakes.of(Fencing.class, Map.of()));
+    private final ExternalDrivers drivers = new ExternalDrivers(new Claims(
+            Fakes.of(Resources.class, Map.of("reserve", _ -> reservation())),
+            Fakes.of(Grants.class, Map.of()),
+            Fakes.of(Director.class, Map.of()),
+            Fakes.of(Fencing.class, Map.of())));
     private final TaskDriver wasm = driver("wasm");
     private Supplier<TaskStatus> status = () -> TaskStatus.of(TaskStatus.State.READY, "");
     private Runnable duringStart = () -> {};

@@ -45,6 +45,7 @@ final class DeploymentReader {
     static final Pattern ADDRESS = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
     private static final Pattern SERVICE = Pattern.compile("[a-z0-9-]{1,63}\\.[a-z0-9-]{1,63}");
     private static final Pattern CAPABILITY = Pattern.compile("CAP_[A-Z_]{1,32}");
+    private static final Pattern GRANT = Pattern.compile("[a-z0-9.-]{0,63}");
     private static final String A_LABEL =
             "a DNS label: 1 to 63 lowercase letters, digits and hyphens, with no hyphen at either end";
 
@@ -127,6 +128,9 @@ final class DeploymentReader {
                 machine,
                 driver,
                 fields.pairs("labels", MOST_ITEMS));
+        if (machine.isPresent() && !deployment.placement().grant().isEmpty()) {
+            throw placement.fault("grant", "a VM cannot run in a grant");
+        }
         ReplicationReader.check(fields, deployment);
         fields.done();
         FileReader.checkTargets(fields, deployment);
@@ -187,7 +191,8 @@ final class DeploymentReader {
                                 throw f.fault("members", "expected a peer ID, or KEY=VALUE for all nodes with a label");
                             }
                             return new Preference(f.text("members", ""), f.number("weight", 50, 1, 100));
-                        }));
+                        }),
+                fields.text("grant", "", GRANT, "the ID of a market request or grant, such as r-81f2c04a"));
         fields.done();
         return placement;
     }
