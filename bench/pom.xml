@@ -26,6 +26,8 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.native-signatures</artifactId></dependency>
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${accp.platform}</classifier></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>org.json</groupId><artifactId>json</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId></dependency>
