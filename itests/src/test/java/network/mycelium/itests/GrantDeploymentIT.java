@@ -64,13 +64,13 @@ class GrantDeploymentIT {
             assertThat(refusal(0, deploy + id + " --memory 200")).contains("too small for web: it has 128 MiB");
             run(0, deploy + granted.getString("grant") + " --replicas 2");
             awaitReplicas(1, 1);
-            assertThat(run(1, "node resources")).contains("container web", "market grant");
+            assertThat(run(1, "node resources --reserved")).contains("container web", "market grant");
             run(2, "market cancel " + foreign);
 
             run(1, "market pause");
             network.awaitGone("web");
-            await().untilAsserted(
-                            () -> assertThat(run(1, "node resources")).doesNotContain("container web", "market grant"));
+            await().untilAsserted(() ->
+                    assertThat(run(1, "node resources --reserved")).doesNotContain("container web", "market grant"));
             await().untilAsserted(() ->
                     assertThat(run(0, "container services")).contains("does not provide the grant " + id));
             run(2, "market share --memory 256 " + cpus);
