@@ -23,6 +23,7 @@ import network.mycelium.mycorrhiza.core.card.wire.CardBody;
 import network.mycelium.mycorrhiza.core.card.wire.CardEnvelope;
 import network.mycelium.mycorrhiza.core.card.wire.CardLink;
 import network.mycelium.mycorrhiza.core.card.wire.CardMessage;
+import network.mycelium.mycorrhiza.core.packet.NumberedSigner;
 import network.mycelium.mycorrhiza.mesh.ConnectionStrength;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
 import network.mycelium.mycorrhiza.mesh.NodeCard.Link;

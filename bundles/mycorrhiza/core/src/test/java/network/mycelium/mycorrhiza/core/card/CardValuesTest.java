@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.packet.NumberedSigner;
 import network.mycelium.mycorrhiza.mesh.ConnectionStrength;
 import network.mycelium.mycorrhiza.mesh.NetworkStatus;
 import network.mycelium.mycorrhiza.mesh.NodeCard;

@@ -14,6 +14,7 @@ import network.mycelium.mycorrhiza.core.card.CardExchange.Kind;
 import network.mycelium.mycorrhiza.core.card.SimulatedMembers.Node;
 import network.mycelium.mycorrhiza.core.graph.GraphShape;
 import network.mycelium.mycorrhiza.core.graph.HealthScores;
+import network.mycelium.mycorrhiza.core.packet.NumberedSigner;
 import network.mycelium.mycorrhiza.mesh.ConnectionStrength;
 import network.mycelium.mycorrhiza.mesh.NetworkMap;
 import network.mycelium.mycorrhiza.mesh.NodeCard;

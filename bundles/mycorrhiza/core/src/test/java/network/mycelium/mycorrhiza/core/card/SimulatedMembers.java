@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.card.CardExchange.Kind;
+import network.mycelium.mycorrhiza.core.packet.NumberedSigner;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
 import network.mycelium.mycorrhiza.mesh.NodeType;
 import network.mycelium.simulation.Simulation;
