@@ -132,12 +132,19 @@ abstract class MarketCommandGroup implements CommandGroup {
         return command.option("--limit N", ValueType.integer(1, 100_000).orElse(100), "Number of rows to show");
     }
 
+    /// The headings name a column without its unit or kind: `waited` for `waitedSeconds`.
+    static String text(Table table) {
+        List<String> headings =
+                table.columns().stream().map(name -> name.split("[A-Z]", 2)[0]).toList();
+        return new Table(headings, table.rows(), false).text();
+    }
+
     /// Says so below a table that may have more rows.
     static Shown cut(Table table, int limit) {
         if (table.rows().size() <= limit) {
-            return new Shown(table.text(), forPrograms(table));
+            return new Shown(text(table), forPrograms(table));
         }
         var first = new Table(table.columns(), table.rows().subList(0, limit), false);
-        return new Shown(first.text() + "\nThere are more rows: raise --limit.", forPrograms(first));
+        return new Shown(text(first) + "\nThere are more rows: raise --limit.", forPrograms(first));
     }
 }

@@ -30,6 +30,7 @@ import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.mycorrhiza.mesh.NodeType;
 import network.mycelium.mycorrhiza.mesh.Topology;
+import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.Database;
 import network.mycelium.support.loop.ControlLoop;
@@ -339,7 +340,8 @@ public final class NodeMarket implements Market {
     }
 
     static MarketException unknown(String id) {
-        return new MarketException("This node has no request %s. `market requests` lists its requests.".formatted(id));
+        return new MarketException(
+                "This node has no request %s. `market requests` lists its requests.".formatted(TerminalText.line(id)));
     }
 
     @Override

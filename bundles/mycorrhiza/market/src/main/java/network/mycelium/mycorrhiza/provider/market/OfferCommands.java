@@ -35,7 +35,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = CommandGroup.class)
 public final class OfferCommands extends MarketCommandGroup {
     private static final String OFFER = "member, shared:record, sharedText, free:record, freeText, price:number, hours,"
-            + " speed:number, jobKinds:texts, state";
+            + " zone, region, labels:record, speed:number, jobKinds:texts, state";
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile NodeMarket running;
@@ -89,7 +89,7 @@ public final class OfferCommands extends MarketCommandGroup {
                         .answers("text")
                         .runs(a -> {
                             market().resume();
-                            return "Resumed. The offer is "
+                            return "Resumed. This node is "
                                     + state(market().status().offer().orElseThrow()) + ".";
                         }),
                 Command.named("offers", "List the offers of all members")
@@ -160,9 +160,15 @@ public final class OfferCommands extends MarketCommandGroup {
                 "free",
                 shown(offer.free()),
                 "price",
-                new Shown(terms.price().toString(), terms.price().value()),
+                terms.price().value(),
                 "hours",
                 terms.hours().toString(),
+                "zone",
+                terms.hours().zone().getId(),
+                "region",
+                terms.region(),
+                "labels",
+                terms.labels(),
                 "speed",
                 rounded(offer.speed()),
                 "jobKinds",
@@ -172,12 +178,26 @@ public final class OfferCommands extends MarketCommandGroup {
     }
 
     private Shown offers() throws MarketException {
-        Table table = Table.of("member", "shared", "free", "price", "hours", "speed", "jobKinds", "state");
-        market().offers().stream()
-                .sorted(Comparator.comparing(offer -> name(offer.provider())))
-                .forEach(offer -> table.row(row(offer).values().toArray()));
-        var headings = List.of("member", "shared", "free", "price", "hours", "speed", "jobs", "state");
-        return new Shown(new Table(headings, table.rows(), false).text(), forPrograms(table));
+        Table table = Table.of("member", "shared", "free", "price", "hours", "speed", "jobs", "labels", "state");
+        List<Map<String, Object>> data = new ArrayList<>();
+        List<OfferStatus> all = new ArrayList<>(market().offers());
+        all.sort(Comparator.comparing(offer -> name(offer.provider())));
+        for (OfferStatus offer : all) {
+            OfferTerms terms = offer.terms();
+            DailyHours hours = terms.hours();
+            table.row(
+                    name(offer.provider()),
+                    terms.amounts(),
+                    offer.free(),
+                    terms.price(),
+                    hours.isAlways() ? hours : hours + " " + hours.zone(),
+                    rounded(offer.speed()),
+                    new TreeSet<>(offer.jobKinds()),
+                    terms.labels().entrySet(),
+                    state(offer));
+            data.add(forPrograms(row(offer)));
+        }
+        return new Shown(table.text(), data);
     }
 
     private Shown grants(Arguments a) {

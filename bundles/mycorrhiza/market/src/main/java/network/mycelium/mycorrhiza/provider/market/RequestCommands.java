@@ -48,7 +48,7 @@ public final class RequestCommands extends MarketCommandGroup {
     private static final String REQUEST =
             "id, " + AMOUNTS + ", state, place:integer, grant:text?, provider:text?, result:text?, reason";
     /// How long a new request waits for the broker's first response, which gives a grant, a place or a refusal.
-    private static final Duration FIRST_RESPONSE = Duration.ofSeconds(2);
+    private static final Duration FIRST_RESPONSE = Duration.ofSeconds(5);
     /// A place in line is no change of state, so nothing signals it.
     private static final Duration PLACE_POLL = Duration.ofMillis(20);
     /// `r-` and four digits, so that a typing error selects no other request.
@@ -206,6 +206,11 @@ public final class RequestCommands extends MarketCommandGroup {
 
     /// Submits all requests or none.
     private List<String> submit(ResourceRequest request, Optional<Job> job, int count) throws MarketException {
+        int open = market().status().activeRequests();
+        if (open + count > MarketNode.MAX_OPEN) {
+            throw new MarketException("This node has %s open requests, and the limit is %s. Wait, or cancel some."
+                    .formatted(open, MarketNode.MAX_OPEN));
+        }
         List<String> ids = new ArrayList<>();
         try {
             while (ids.size() < count) {
@@ -357,7 +362,9 @@ public final class RequestCommands extends MarketCommandGroup {
                         name(waiting.requester()),
                         shown(waiting.amounts()),
                         waiting.urgency().name().toLowerCase(Locale.ROOT),
-                        waiting.waited().toSeconds()));
+                        new Shown(
+                                OfferCommands.time(waiting.waited()),
+                                waiting.waited().toSeconds())));
         return table;
     }
 }

@@ -18,6 +18,7 @@ import network.mycelium.node.resources.Resource;
 import network.mycelium.schemas.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class MarketCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_request_that_no_member_could_serve_fails() {
         oak.ok("share --cpus 2");
         assertThat(oak.run("request --cpus 64 --wait").err()).contains("No member could ever serve it");
@@ -135,6 +137,20 @@ class MarketCommandsTest {
             assertThat(oak.ok("request --cpus 1 --data-size 50G --wait --data-on " + member))
                     .contains("on " + member);
         }
+    }
+
+    @Test
+    void too_many_requests_are_refused_before_any_is_submitted() {
+        oak.request("--cpus 1");
+        assertThat(oak.run("request --cpus 1 --count 1000").err()).contains("the limit is 1000");
+        assertThat(oak.market.requests()).hasSize(1);
+    }
+
+    @Test
+    void an_offer_shows_what_a_request_can_select() {
+        oak.ok("share --cpus 1 --label os=linux --region north --hours 19:00-07:00 --zone Europe/Oslo");
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("os=linux", "19:00-07:00 Europe/Oslo"));
+        assertThat(oak.ok("offers --json")).contains("\"labels\":{\"os\":\"linux\"}", "\"region\":\"north\"");
     }
 
     @Test
