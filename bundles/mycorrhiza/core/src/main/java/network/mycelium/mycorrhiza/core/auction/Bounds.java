@@ -32,7 +32,7 @@ final class Bounds {
     private static long[] leastCosts(Objective objective, OfferIndex index) {
         long[] least = new long[objective.admitted.length];
         for (int request = 0; request < least.length; request++) {
-            index.cheapest(request, objective.isAdmitted(request) ? OfferIndex.UNLIMITED : objective.worth);
+            index.cheapest(request, objective.limit(request));
             least[request] = index.bestCost();
         }
         return least;

@@ -38,6 +38,11 @@ final class Objective {
         return admitted[request] != Problem.NONE;
     }
 
+    /// The cost from which a request is better left waiting.
+    long limit(int request) {
+        return isAdmitted(request) ? OfferIndex.UNLIMITED : worth;
+    }
+
     OfferIndex newIndex() {
         return new OfferIndex(problem, lanes, capacity);
     }
@@ -68,7 +73,7 @@ final class Objective {
                 left.release(request, before);
                 index.capacityChanged(before);
             }
-            int offer = index.cheapest(request, isAdmitted(request) ? OfferIndex.UNLIMITED : worth);
+            int offer = index.cheapest(request, limit(request));
             assignment[request] = offer;
             if (offer != Problem.NONE) {
                 left.take(request, offer);

@@ -2,11 +2,14 @@ package network.mycelium.mycorrhiza.core.auction;
 
 /// The second stage of a round: an assignment, its value, and a bound on the value of every other assignment.
 final class Solution {
-    /// The work after which no auction continues. Work is counted, because a clock would differ between nodes.
-    private static final long MAX_WORK = 150_000_000;
+    /// The work after which an auction stops. Work is counted, because a clock would differ between nodes.
+    private static final long MAX_WORK = 180_000_000;
 
     /// Smaller rounds stop earlier, so that their time is in proportion.
     private static final long WORK_PER_INPUT = 20_000;
+
+    /// A round with more inputs settles for a lower proven ratio, because each further auction delays it notably.
+    private static final int LARGE_ROUND = 5000;
 
     /// The first and the smallest step of a bid, as parts of the worth.
     private static final int FIRST_STEPS = 6;
@@ -36,22 +39,25 @@ final class Solution {
         return solution;
     }
 
-    /// Repeats the auction with half the step while work is left, and keeps the best assignment and the lowest bound.
+    /// Repeats the auction with half the step until enough is proven, and keeps the best assignment and lowest bound.
     static Solution byAuction(Objective objective) {
         var solution = new Solution(objective);
         long inputs = (long) objective.order.length + objective.problem.offers.size();
-        long workLeft = Math.min(MAX_WORK, WORK_PER_INPUT * inputs);
-        for (int steps = FIRST_STEPS; steps <= MAX_STEPS && !solution.isWithinOnePercent(); steps *= 2) {
+        long maxWork = Math.min(MAX_WORK, WORK_PER_INPUT * inputs);
+        int percent = inputs > LARGE_ROUND ? 97 : 99;
+        for (int steps = FIRST_STEPS;
+                steps <= MAX_STEPS && 100 * solution.value < percent * solution.bound;
+                steps *= 2) {
             var bidding = new Bidding(objective, objective.worth / steps);
-            bidding.run(workLeft);
-            workLeft -= bidding.work();
+            bidding.run(maxWork);
+            long work = bidding.work();
             solution.keepIfBetter(objective, bidding.assignment);
             // The rates of an auction that was cut short prove little, and take long to evaluate.
-            if (workLeft > 0) {
+            if (work < maxWork) {
                 solution.bound = Math.min(solution.bound, Bounds.atRates(objective, bidding.index));
             }
             // Half the step takes about twice the work.
-            if (workLeft < 2 * bidding.work()) {
+            if (2 * work > maxWork) {
                 break;
             }
         }
@@ -68,10 +74,6 @@ final class Solution {
 
     long bound() {
         return bound;
-    }
-
-    private boolean isWithinOnePercent() {
-        return 100 * value >= 99 * bound;
     }
 
     private void keepIfBetter(Objective objective, int[] candidate) {

@@ -202,6 +202,18 @@ class AuctionTest {
                 results.stream().map(RoundResult::inputHash).distinct().count());
     }
 
+    /// Nodes of other releases repeat published rounds. If this result changes, raise `PublishedRound.RULES`.
+    @Test
+    void a_recorded_round_keeps_its_result() {
+        RoundResult result = Auction.run(Markets.mixed(1, 40, 100));
+        assertEquals("97be97b84a798f54fbc43c52574349b662aced9c8a7a7d92854e75b27f27f265", result.inputHash());
+        assertEquals(List.of(1_097_934L, 1_578_462L), List.of(result.value(), result.bound()));
+        List<String> pairs = result.matches().stream()
+                .map(match -> match.requestId() + " " + match.provider())
+                .toList();
+        assertEquals(1_645_661_069, pairs.hashCode());
+    }
+
     @Test
     void a_round_refuses_duplicates_and_too_many_inputs() {
         WaitingRequest one = request("r", "u", cpus(1));
