@@ -183,9 +183,9 @@ public final class AnalysisCommands extends MarketCommandGroup {
         int horizon = a.number("--horizon");
         long now = market().services.clock().millis();
         List<DemandHistory> histories = ResourceTypes.GRANTED.stream()
-                .map(_ -> new DemandHistory(now - MarketStore.RETENTION.toMillis(), now))
+                .map(_ -> new DemandHistory(now - GrantLog.RETENTION.toMillis(), now))
                 .toList();
-        MarketQueries.Coverage coverage = market().queries.readLogs(now, MarketStore.RETENTION, grant -> {
+        MarketQueries.Coverage coverage = market().queries.readLogs(now, GrantLog.RETENTION, grant -> {
             for (int i = 0; i < ResourceTypes.GRANTED.size(); i++) {
                 histories
                         .get(i)

@@ -40,6 +40,7 @@ final class MarketDriver implements AutoCloseable {
     final MeasuredSpeed speed = new MeasuredSpeed();
     final UpdateHold updates;
     final MarketStore store;
+    final GrantLog history;
     final GrantInventory inventory;
     final JobRunner jobs;
     final MarketEvents events;
@@ -60,10 +61,12 @@ final class MarketDriver implements AutoCloseable {
                 .network()
                 .map(Network::id)
                 .orElseThrow(() -> new IllegalStateException("This node has left its network."));
-        store = new MarketStore(services.database(), services.clock(), network);
+        store = new MarketStore(services.stores(), network);
+        history = new GrantLog(services.database(), services.clock(), network);
         inventory = new GrantInventory(services.resources(), updates::isDraining);
         jobs = new JobRunner(inventory, speed, this::finished);
-        events = new MarketEvents(services.clock(), trust, store, inventory, jobs, metrics, requestChanged::signalAll);
+        events =
+                new MarketEvents(services.clock(), trust, history, inventory, jobs, metrics, requestChanged::signalAll);
         transport = new MarketTransport(services.host(), metrics.lostMessages);
         lock.lock();
         try {
@@ -79,6 +82,7 @@ final class MarketDriver implements AutoCloseable {
 
     void start() {
         store.start();
+        history.start();
         timers.start();
         protocol = transport.serve(services.identity(), (from, message) -> ifRunning(n -> n.receive(from, message)));
     }
@@ -152,6 +156,11 @@ final class MarketDriver implements AutoCloseable {
                 .orElse(ControlLoop.UNTIL_WOKEN);
     }
 
+    void benchmark() {
+        speed.benchmarked(CpuBenchmark.speed(System::nanoTime));
+        change(n -> n.setSpeed(speed.value()));
+    }
+
     private void finished(Grant grant, boolean succeeded, String text) {
         ifRunning(n -> {
             n.finish(grant.id(), succeeded, text);
@@ -187,7 +196,8 @@ final class MarketDriver implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        try (store;
+        try (history;
+                store;
                 events;
                 jobs;
                 transport;

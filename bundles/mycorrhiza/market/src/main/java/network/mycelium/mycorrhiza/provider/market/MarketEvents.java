@@ -36,7 +36,7 @@ final class MarketEvents implements MarketPorts.Events, AutoCloseable {
 
     private final InstantSource clock;
     private final Supplier<Optional<Trust>> scores;
-    private final MarketStore store;
+    private final GrantLog history;
     private final GrantInventory inventory;
     private final JobRunner jobs;
     private final MarketMetrics metrics;
@@ -55,14 +55,14 @@ final class MarketEvents implements MarketPorts.Events, AutoCloseable {
     MarketEvents(
             InstantSource clock,
             Supplier<Optional<Trust>> scores,
-            MarketStore store,
+            GrantLog history,
             GrantInventory inventory,
             JobRunner jobs,
             MarketMetrics metrics,
             Runnable requestChanged) {
         this.clock = clock;
         this.scores = scores;
-        this.store = store;
+        this.history = history;
         this.inventory = inventory;
         this.jobs = jobs;
         this.metrics = metrics;
@@ -99,7 +99,7 @@ final class MarketEvents implements MarketPorts.Events, AutoCloseable {
                         event.side().name().toLowerCase(Locale.ROOT),
                         grant.state().text())
                 .add();
-        store.log(event);
+        history.add(event);
         if (event.side() == GrantEvent.Side.REQUESTER) {
             if (grant.state() == Grant.State.COMPLETED) {
                 report(grant.provider(), Aspect.CONTRIBUTION, Outcome.CORRECT, "served the grant " + grant.id());

@@ -78,6 +78,11 @@ public final class MarketHealth implements StatusLine, HealthCheck, MetricSource
                 problems,
                 "The market cannot store its state: ",
                 market.driver.store.problem(),
+                "Check the free disk space.");
+        add(
+                problems,
+                "The market cannot log its grants: ",
+                market.driver.history.problem(),
                 "Check the database and the free disk space.");
         MarketStatus status = market.status();
         long overdue = market.driver.jobs.overdue();

@@ -114,11 +114,11 @@ final class MarketQueries {
     private QueryWire.MarketReply page(QueryWire.MarketQuery query) {
         long now = services.clock().millis();
         long since = now - age(query.getGrantsAge());
-        List<MarketStore.Row> rows = driver.store.heldBy(services.host().id(), since, query.getAfter(), PAGE);
+        List<GrantLog.Row> rows = driver.history.heldBy(services.host().id(), since, query.getAfter(), PAGE);
         var reply = QueryWire.MarketReply.newBuilder()
-                .setLogAge(age(now - driver.store.logStart()))
+                .setLogAge(age(now - driver.history.logStart()))
                 .setNext(rows.size() == PAGE ? rows.getLast().id() : 0);
-        for (MarketStore.Row row : rows) {
+        for (GrantLog.Row row : rows) {
             Grant.State state = Grant.State.valueOf(row.state());
             reply.addGrantsBuilder()
                     .setProvider(
@@ -221,7 +221,7 @@ final class MarketQueries {
 
     private long readLog(PeerId member, long now, Duration age, Consumer<PastGrant> consumer) throws IOException {
         var query = QueryWire.MarketQuery.newBuilder().setGrantsAge(age.toMillis());
-        for (int page = 0; page <= MarketStore.MAX_GRANTS / PAGE; page++) {
+        for (int page = 0; page <= GrantLog.MAX_GRANTS / PAGE; page++) {
             QueryWire.MarketReply reply = ask(member, query);
             for (QueryWire.PastGrant grant : reply.getGrantsList()) {
                 Grant.State ended = grant.getBroken() ? Grant.State.BROKEN : Grant.State.COMPLETED;
@@ -244,6 +244,6 @@ final class MarketQueries {
             }
             query.setAfter(reply.getNext());
         }
-        throw new IOException("its log has more than " + MarketStore.MAX_GRANTS + " grants");
+        throw new IOException("its log has more than " + GrantLog.MAX_GRANTS + " grants");
     }
 }

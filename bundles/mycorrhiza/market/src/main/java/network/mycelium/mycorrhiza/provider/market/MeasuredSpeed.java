@@ -18,10 +18,16 @@ final class MeasuredSpeed {
     private final LinkedHashMap<Run, Long> fastest = new LinkedHashMap<>(16, 0.75f, true);
     private double benchmark = 1;
     private double pace = 1;
+    private boolean measured;
 
     synchronized void benchmarked(double speed) {
         benchmark = speed;
         pace = 1;
+        measured = true;
+    }
+
+    synchronized boolean isMeasured() {
+        return measured;
     }
 
     synchronized void ran(Job job, Amounts amounts, long millis) {

@@ -33,6 +33,7 @@ import network.mycelium.mycorrhiza.mesh.Topology;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.Database;
+import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.trust.Trust;
 import org.osgi.service.component.annotations.Activate;
@@ -67,7 +68,6 @@ public final class NodeMarket implements Market {
     private final ProviderDistrust distrust;
     private final AutoCloseable protocol;
     private final AutoCloseable watching;
-    private boolean benchmarked;
     private volatile MarketSettings settings;
     private volatile MarketMembers members = new MarketMembers(List.of(), false);
     private volatile String settingsProblem = "";
@@ -86,6 +86,7 @@ public final class NodeMarket implements Market {
             @Reference Presence presence,
             @Reference Director director,
             @Reference Resources resources,
+            @Reference Stores stores,
             @Reference Database database,
             MarketConfig config) {
         this(
@@ -96,6 +97,7 @@ public final class NodeMarket implements Market {
                         presence,
                         director,
                         resources,
+                        stores,
                         database,
                         HostSensors.ofHost(),
                         InstantSource.system()),
@@ -175,8 +177,8 @@ public final class NodeMarket implements Market {
         if (terms.isEmpty()) {
             return IDLE_REFRESH;
         }
-        if (!benchmarked) {
-            benchmark();
+        if (!driver.speed.isMeasured()) {
+            driver.benchmark();
         }
         HostState host = sample(terms.orElseThrow());
         driver.change(node -> {
@@ -189,12 +191,6 @@ public final class NodeMarket implements Market {
     private HostState sample(OfferTerms terms) {
         return conditions.sample(
                 terms, settings.idle(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), members.selfInMaintenance());
-    }
-
-    private void benchmark() {
-        driver.speed.benchmarked(CpuBenchmark.speed(System::nanoTime));
-        driver.change(node -> node.setSpeed(driver.speed.value()));
-        benchmarked = true;
     }
 
     private Optional<OfferTerms> terms() {
@@ -222,7 +218,7 @@ public final class NodeMarket implements Market {
     private void offer(OfferTerms terms, boolean fromSettings) throws MarketException {
         requireAccess();
         driver.inventory.requireCapacity(terms.amounts());
-        benchmark();
+        driver.benchmark();
         HostState host = sample(terms);
         driver.change(node -> {
             node.share(terms);

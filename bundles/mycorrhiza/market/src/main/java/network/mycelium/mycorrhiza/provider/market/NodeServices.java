@@ -10,6 +10,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.Database;
+import network.mycelium.storage.Stores;
 
 /// What the market uses of its node.
 record NodeServices(
@@ -19,6 +20,7 @@ record NodeServices(
         Presence presence,
         Director director,
         Resources resources,
+        Stores stores,
         Database database,
         HostSensors sensors,
         InstantSource clock) {

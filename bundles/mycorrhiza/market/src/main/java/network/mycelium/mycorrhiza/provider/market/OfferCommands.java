@@ -204,7 +204,7 @@ public final class OfferCommands extends MarketCommandGroup {
         int limit = a.number("--limit");
         Table table =
                 Table.of("id", "request", "requester", "provider", "amounts", "state", "since", "until", "reason");
-        for (Grant grant : a.has("--all") ? market().driver.store.newest(limit + 1) : market().grants()) {
+        for (Grant grant : a.has("--all") ? market().driver.history.newest(limit + 1) : market().grants()) {
             table.row(
                     grant.id(),
                     grant.request(),

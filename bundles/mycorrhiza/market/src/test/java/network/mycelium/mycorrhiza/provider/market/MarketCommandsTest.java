@@ -189,7 +189,7 @@ class MarketCommandsTest {
                     now.minus(Duration.ofDays(days)),
                     now.minus(Duration.ofDays(days - 5)),
                     "");
-            oak.market.driver.store.log(new GrantEvent(grant, GrantEvent.Side.REQUESTER, Optional.empty(), true));
+            oak.market.driver.history.add(new GrantEvent(grant, GrantEvent.Side.REQUESTER, Optional.empty(), true));
         }
         assertThat(oak.ok("grants --all")).contains("g-5").doesNotContain("g-100");
         assertThat(oak.ok("predict")).containsPattern("computational_power +CPUs +formula +(3\\.0|2\\.99)");

@@ -126,6 +126,7 @@ final class TestMarkets implements AutoCloseable {
                     Fakes.of(
                             Resources.class,
                             Map.of("usage", _ -> usage(), "reserve", a -> reserve((Map<?, ?>) a.getLast()))),
+                    new MemoryStores().stores,
                     JdbiDatabase.over(source, "h2"),
                     new HostSensors(directory.resolve(name), List::of),
                     InstantSource.system());
