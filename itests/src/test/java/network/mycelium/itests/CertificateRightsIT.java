@@ -80,6 +80,9 @@ class CertificateRightsIT {
                             .bytes(7, new byte[4])
                             .toBytes())),
             entry("/mycelium/packets/1 send packets to a VM", tell()),
+            entry("/mycelium/market/1 offer, request and broker capacity", ask(new byte[0])),
+            entry("/mycelium/market-query/1 read offers, rounds and grants", ask(new byte[0])),
+            entry("/mycelium/packet/1 send and relay signed packets", tell()),
             entry("/mycelium/images/1 download images", tell()),
             entry("/mycelium/container/1 read a container's log", ask(container("[]"), "access, and")),
             entry(
@@ -170,7 +173,8 @@ class CertificateRightsIT {
             }
         }
         network.amend(List.of(founder), "rule", "trust", "quorum", "--validators", "founder,standard,second,third");
-        for (String component : List.of("bft", "spores", "ipfs", "containers", "ram", "trust")) {
+        for (String component :
+                List.of("bft", "spores", "ipfs", "containers", "ram", "trust", "market", "mesh", "simulate")) {
             founder.send("component", "load", component).ok();
         }
     }
