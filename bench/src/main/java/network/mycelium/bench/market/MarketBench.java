@@ -89,7 +89,7 @@ public final class MarketBench {
         }
         awaitBroker();
         until(() -> rows(requester, "market", "offers").stream()
-                        .filter(offer -> !offer.getJSONArray("jobs").isEmpty())
+                        .filter(offer -> !offer.getJSONArray("jobKinds").isEmpty())
                         .count()
                 == NODES);
     }
