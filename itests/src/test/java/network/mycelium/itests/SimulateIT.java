@@ -76,8 +76,11 @@ class SimulateIT {
             assertThat(outputs).hasSize(1);
 
             NodeProcess node = both.getFirst();
-            assertThat(node.send("simulate", "stress", "--nodes", "501").err()).contains("--nodes", "500");
-            var running = new FutureTask<>(() -> node.send("simulate", "stress", "--nodes", "500", "--load", "5"));
+            assertThat(node.send("simulate", "stress", "--nodes", "251").err()).contains("--nodes", "250");
+            assertThat(node.send("simulate", "stress", "--load", "5", "--nodes", "101")
+                            .err())
+                    .contains("times --load");
+            var running = new FutureTask<>(() -> node.send("simulate", "stress", "--nodes", "250"));
             Thread.startVirtualThread(running);
             await().until(() -> node.metric("mycelium_simulate_running") == 1);
             assertThat(node.send("simulate", "growth").err()).contains("simulate stop");

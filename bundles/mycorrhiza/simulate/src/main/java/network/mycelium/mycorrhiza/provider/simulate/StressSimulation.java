@@ -25,7 +25,10 @@ import network.mycelium.simulation.Simulation;
 /// Runs the market on many simulated nodes: first at the baseline load, then with failed nodes and a higher load.
 /// The nodes fail silently, as in a power cut, which takes the longest to detect.
 final class StressSimulation {
-    static final int MAX_NODES = 500;
+    static final int MAX_NODES = 250;
+
+    /// The limit of nodes times load. A run shares the node's heap, and its memory grows with its requests.
+    private static final int MAX_NODE_LOAD = 500;
     /// The membership protocol suspects a member after this silence, with its default settings.
     static final Duration DEFAULT_SILENCE = Duration.ofSeconds(3);
 
@@ -69,6 +72,11 @@ final class StressSimulation {
             Duration silence,
             long seed) {
         Parameters {
+            if (nodes * load > MAX_NODE_LOAD) {
+                throw new IllegalArgumentException(
+                        "Too many requests: --nodes times --load is at most %d. Lower one of them."
+                                .formatted(MAX_NODE_LOAD));
+            }
             long failures = Math.round(nodes * failureRate);
             if (failures == nodes) {
                 throw new IllegalArgumentException(
