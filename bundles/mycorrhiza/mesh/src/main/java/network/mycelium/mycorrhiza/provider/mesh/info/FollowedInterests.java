@@ -23,7 +23,7 @@ final class FollowedInterests {
     }
 
     private Log log() {
-        return stores.log("interests", Log.Options.DEFAULT);
+        return stores.log("interests", new Log.Options(1 << 20));
     }
 
     /// Puts the stored interests on the card. A failure does not stop the delivery of other packets.
