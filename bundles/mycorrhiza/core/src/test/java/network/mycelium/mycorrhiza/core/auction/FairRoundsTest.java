@@ -53,11 +53,16 @@ class FairRoundsTest {
         Seeds.each(10, seed -> {
             var random = new Random(seed);
             var cluster = new Cluster(2, 4);
+            // The others have used less at first, so the large request is not ahead of them when it arrives.
+            cluster.usage.put(
+                    member("large"),
+                    MemberUsage.NONE.plusUsed(Consumption.of(Amounts.of(1, 0), Duration.ofMinutes(10)), NOW));
             for (int tick = 0; tick < 40; tick++) {
-                // Each newcomer has used nothing, and is therefore ahead of the large request's member.
-                for (int k = 0; k < 3; k++) {
+                for (int k = 0; k < 12; k++) {
                     cluster.fill(
-                            "u" + tick, k + 1, JOB.withDuration(Duration.ofSeconds(10L * (2 + random.nextInt(6)))));
+                            "u" + k % 3,
+                            1 + k / 3,
+                            JOB.withDuration(Duration.ofSeconds(10L * (2 + random.nextInt(6)))));
                 }
                 if (tick == 10) {
                     cluster.fill("large", 1, cpus(4));
