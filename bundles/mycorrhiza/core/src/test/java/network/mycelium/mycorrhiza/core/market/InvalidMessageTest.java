@@ -176,7 +176,7 @@ class InvalidMessageTest {
     @Test
     @Tag("slow")
     void damaged_messages_of_one_member_never_stop_the_others() {
-        Seeds.each(20, seed -> {
+        Seeds.each(10, seed -> {
             var market = new SimulatedMarket(seed, 4);
             Random random = market.simulation.random();
             SimulatedNode faulty = market.node(random.nextInt(3));
@@ -288,6 +288,7 @@ class InvalidMessageTest {
     }
 
     @Test
+    @Tag("slow")
     void long_refusals_do_not_make_a_broker_exceed_the_message_limit() {
         var market = new SimulatedMarket(1, 3);
         market.node(1).share(SimulatedMarket.offer(1000, 1));

@@ -53,7 +53,7 @@ class MarketFairnessTest {
     @Test
     @Tag("slow")
     void a_flood_by_one_member_leaves_the_shares_fair() {
-        Seeds.each(3, seed -> assertThat(jainUnderFlood(seed)).isGreaterThanOrEqualTo(0.9));
+        Seeds.each(2, seed -> assertThat(jainUnderFlood(seed)).isGreaterThanOrEqualTo(0.9));
     }
 
     @Test

@@ -2,8 +2,11 @@ package network.mycelium.mycorrhiza.core.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.simulation.Links;
 import network.mycelium.testing.Seeds;
@@ -20,12 +23,16 @@ class MarketLoadTest {
             market.nodes.forEach(node -> node.share(SimulatedMarket.offer(2, 1)));
             for (int fault = 0; fault < 100; fault++) {
                 SimulatedNode user = market.node(random.nextInt(5));
-                String id = user.request(SimulatedMarket.cpus(2, 1 + random.nextInt(15)));
+                String id = user.request(
+                        SimulatedMarket.cpus(2, 1 + random.nextInt(15)).withDistrusted(Set.of(user.peer)));
                 market.await(60, () -> market.nodes.stream().anyMatch(node -> !node.reservations.isEmpty()));
                 SimulatedNode provider = market.nodes.stream()
                         .filter(node -> !node.reservations.isEmpty())
                         .findFirst()
                         .orElseThrow();
+                assertThat(provider.core.grants())
+                        .as("grants that are confirmed already")
+                        .isEmpty();
                 strike(market, List.of(user, provider, market.node(0)).get(random.nextInt(3)));
                 market.run(random.nextDouble(30));
                 market.links.heal();
@@ -79,6 +86,65 @@ class MarketLoadTest {
                         .doesNotContain(Misconduct.INVALID_MESSAGE, Misconduct.UNSIGNED_USE);
             }
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void every_request_ends_and_no_honest_member_is_accused_after_any_mix_of_faults() {
+        Seeds.each(10, seed -> {
+            var market = new SimulatedMarket(seed, 5, Links.Conditions.INTERNET.datagrams(0.02, 0.02));
+            Random random = market.simulation.random();
+            market.nodes.forEach(node -> node.share(SimulatedMarket.offer(4, 1)));
+            for (int step = 0; step < 200; step++) {
+                disturb(market, market.node(random.nextInt(5)), random);
+                market.run(random.nextDouble(3));
+            }
+            market.links.heal();
+            for (SimulatedNode node : market.nodes) {
+                node.machine.resume();
+                node.machine.start();
+                node.reservations.remove("deployment");
+                node.call(MarketNode::resume);
+            }
+            market.await(
+                    900,
+                    () -> market.nodes.stream()
+                            .allMatch(node -> node.core.status().activeRequests() == 0));
+            market.run(26);
+            for (SimulatedNode node : market.nodes) {
+                assertThat(node.core.requests())
+                        .extracting(RequestStatus::state)
+                        .isSubsetOf(RequestStatus.State.COMPLETED, RequestStatus.State.CANCELLED);
+                assertThat(node.reservations).isEmpty();
+                assertThat(node.reports)
+                        .extracting(SimulatedNode.Report::kind)
+                        .doesNotContain(Misconduct.INVALID_MESSAGE, Misconduct.UNSIGNED_USE);
+            }
+            assertThat(market.nodes.stream().flatMap(node -> node.events.stream()))
+                    .anyMatch(event -> event.grant().state() == Grant.State.BROKEN);
+        });
+    }
+
+    private static void disturb(SimulatedMarket market, SimulatedNode node, Random random) {
+        if (!node.machine.isUp()) {
+            node.machine.resume();
+            node.machine.start();
+            return;
+        }
+        switch (random.nextInt(20)) {
+            case 0 -> strike(market, node);
+            case 1 -> node.machine.pause();
+            case 2, 3 -> market.links.heal();
+            case 4 -> node.clockAhead = Duration.ofMinutes(random.nextInt(-60, 61));
+            case 5 -> node.call(MarketNode::pause);
+            case 6, 7 -> node.call(MarketNode::resume);
+            case 8 -> node.reservations.merge("deployment", node.free(), (_, _) -> null);
+            case 9 ->
+                node.core.requests().reversed().stream()
+                        .findFirst()
+                        .ifPresent(last -> node.call(core -> core.cancel(last.id())));
+            default -> node.request(SimulatedMarket.cpus(1 + random.nextInt(4), 1 + random.nextInt(40)));
+        }
     }
 
     @Test
