@@ -3,6 +3,7 @@ package network.mycelium.mycorrhiza.core.market;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
@@ -86,6 +87,16 @@ final class ReceiptSigner {
         }
         account.unsigned = account.unsigned.plus(new Use(Consumption.of(amounts, Duration.ofMillis(millis)), millis));
         account.schedule();
+    }
+
+    /// Repeats the receipts that these providers have not answered, because they may be reachable again.
+    void retry(Predicate<PeerId> providers) {
+        for (Account account : accounts.values()) {
+            if (account.sends >= MAX_SENDS && providers.test(account.pair.provider())) {
+                account.sends = 0;
+                account.timer.soon();
+            }
+        }
     }
 
     /// Sends the remaining use at once, because the node stops.

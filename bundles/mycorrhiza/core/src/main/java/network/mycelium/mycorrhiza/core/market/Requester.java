@@ -133,6 +133,7 @@ final class Requester implements HeldGrant.Listener {
 
     void membersChanged(Set<PeerId> departed) {
         demand.membersChanged();
+        signer.retry(node::isMember);
         held().filter(grant -> departed.contains(grant.provider)).forEach(HeldGrant::probe);
     }
 
@@ -194,6 +195,7 @@ final class Requester implements HeldGrant.Listener {
             request.reason = "Waiting for " + node.name(provider) + " to start the grant.";
             request.grant = new HeldGrant(node, signer, request, provider, reserved, this);
             request.grant.send();
+            signer.retry(provider::equals);
             demand.withdraw(id, request.attempt);
         }
     }

@@ -107,6 +107,20 @@ class ReceiptTest {
     }
 
     @Test
+    void a_receipt_that_a_partition_delayed_arrives_when_the_partition_ends() {
+        MarketScenario.shared(s -> {
+            String id = s.granted(60);
+            s.run(5);
+            s.market().links.side(s.user().number, 1);
+            s.user().call(node -> node.cancel(id));
+            s.run(60);
+            s.market().links.heal();
+            s.run(1);
+            assertThat(s.usedSeconds(s.broker())).isCloseTo(5, within(0.1));
+        });
+    }
+
+    @Test
     void a_requester_whose_clock_was_a_day_ahead_signs_again() {
         MarketScenario.shared(s -> {
             s.user().clockAhead = Duration.ofDays(1);
