@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.TokenBucket;
@@ -29,6 +31,7 @@ final class NodeContext {
     private final TokenBuckets<PeerId> verifications = new TokenBuckets<>(100, 5_000, TimeUnit.MILLISECONDS, 10_000);
     private Map<PeerId, MarketMember> members = Map.of();
     private List<PeerId> brokers = List.of();
+    private final SequencedMap<PeerId, Long> departures = new LinkedHashMap<>();
 
     /// @param local handles the messages that this node sends to itself
     NodeContext(MarketPorts ports, Consumer<Wire.MarketMessage> local) {
@@ -60,9 +63,21 @@ final class NodeContext {
     }
 
     void setMembers(List<MarketMember> inBrokerOrder) {
+        members.keySet().forEach(member -> departures.putLast(member, now()));
         members = new LinkedHashMap<>();
         inBrokerOrder.forEach(member -> members.put(member.peer(), member));
         brokers = members.keySet().stream().limit(BROKERS).toList();
+        members.keySet().forEach(departures::remove);
+        while (departures.size() > WireValues.MAX_LIST) {
+            departures.pollFirstEntry();
+        }
+    }
+
+    /// The members that left after a time, and have not returned.
+    Stream<PeerId> departedSince(long time) {
+        return departures.entrySet().stream()
+                .filter(departure -> departure.getValue() > time)
+                .map(Map.Entry::getKey);
     }
 
     Map<PeerId, MarketMember> members() {

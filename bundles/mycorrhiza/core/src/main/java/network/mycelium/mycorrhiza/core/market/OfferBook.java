@@ -2,12 +2,13 @@ package network.mycelium.mycorrhiza.core.market;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.Backoff;
@@ -20,6 +21,9 @@ final class OfferBook {
     /// A node that has just started or woken up does not yet know all members, so a new broker delays its checks.
     private static final long SETTLING = 3_000;
 
+    /// How long a member that left with an unknown offer is expected back.
+    private static final long ABSENCE = 600_000;
+
     private static final long CHECK_INTERVAL = 500;
     private static final Backoff SOLICITS = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
@@ -29,8 +33,8 @@ final class OfferBook {
     private final Timers.Timer nextCheck;
     private final Map<PeerId, Source> sources = new LinkedHashMap<>();
 
-    /// The last offers of members that left. They may return, so a request that fits one of them is not refused.
-    private final SequencedMap<PeerId, KnownOffer> departed = new LinkedHashMap<>();
+    /// What the members that left had announced. They may return, so a request that fits such an offer is not refused.
+    private final SequencedMap<PeerId, Optional<KnownOffer>> departed = new LinkedHashMap<>();
 
     /// Starts at a random number, so that an answer to an earlier broker does not count.
     private long check;
@@ -69,8 +73,8 @@ final class OfferBook {
         }
 
         void forgetOffer() {
-            if (offer != null) {
-                departed.putLast(member, offer);
+            if (heard) {
+                departed.putLast(member, Optional.ofNullable(offer));
                 if (departed.size() > WireValues.MAX_LIST) {
                     departed.pollFirstEntry();
                 }
@@ -183,8 +187,13 @@ final class OfferBook {
                 .toList();
     }
 
-    Collection<KnownOffer> departed() {
-        return departed.values();
+    Stream<KnownOffer> departed() {
+        return departed.values().stream().flatMap(Optional::stream);
+    }
+
+    /// Whether a member left recently without announcing to this broker, as after a failover or in a partition.
+    boolean missesMember() {
+        return node.departedSince(node.now() - ABSENCE).anyMatch(member -> !departed.containsKey(member));
     }
 
     void close() {

@@ -29,6 +29,7 @@ final class StandingReporter {
     private final Map<String, Integer> places;
     private final boolean heardAll;
     private final long answeredCheck;
+    private final boolean missesMember;
     private final Map<Question, Explanation> explanations = new HashMap<>();
 
     /// What an explanation depends on. A flood consists of equal requests.
@@ -51,6 +52,7 @@ final class StandingReporter {
         this.places = places;
         this.heardAll = book.heardAll();
         this.answeredCheck = book.answeredCheck();
+        this.missesMember = book.missesMember();
     }
 
     /// @param changes whether to report changes too, and not only what the member expects
@@ -84,10 +86,11 @@ final class StandingReporter {
         if (heardAll && request.admission == Wire.Admission.ADMISSION_PENDING) {
             decide(request);
         }
+        boolean awaitsRefusal = request.admission == Wire.Admission.ADMISSION_PENDING && request.check != 0;
         return Wire.Place.newBuilder()
                 .setId(request.id)
                 .setAttempt(request.attempt)
-                .setPlace(request.isInLine() ? places.getOrDefault(request.key, 0) : 0)
+                .setPlace(request.isInLine() && !awaitsRefusal ? places.getOrDefault(request.key, 0) : 0)
                 .setReason(WireValues.reason(reason(request)))
                 .setAdmission(request.admission)
                 .build();
@@ -99,7 +102,7 @@ final class StandingReporter {
             request.admission = Wire.Admission.ADMISSION_ADMITTED;
         } else if (request.check == 0) {
             request.check = book.requestCheck();
-        } else if (answeredCheck >= request.check) {
+        } else if (answeredCheck >= request.check && !missesMember) {
             request.admission = Wire.Admission.ADMISSION_REFUSED;
         }
     }
@@ -110,7 +113,7 @@ final class StandingReporter {
         }
         // A member may return, and a provider may load the job's executor.
         List<Offer> others = Stream.concat(
-                        book.departed().stream(), offers.stream().filter(offer -> !offer.runs(request.jobKind)))
+                        book.departed(), offers.stream().filter(offer -> !offer.runs(request.jobKind)))
                 .map(offer -> Offer.of(offer.signed().provider(), offer.signed().terms()))
                 .toList();
         return others.isEmpty() || why(waiting.apply(request), others).impossible();

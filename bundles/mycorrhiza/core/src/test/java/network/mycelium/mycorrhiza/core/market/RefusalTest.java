@@ -83,6 +83,19 @@ class RefusalTest {
     }
 
     @Test
+    void a_node_in_a_partition_refuses_only_after_10_minutes() {
+        MarketScenario.shared(s -> {
+            s.user().share(SimulatedMarket.offer(1, 1));
+            s.market().links.side(s.user().number, 1);
+            String id = s.request(4, 60);
+            s.run(600);
+            assertThat(s.user().state(id)).isEqualTo(RequestStatus.State.WAITING);
+            assertThat(s.user().status(id).place()).isZero();
+            s.awaitState(10, id, RequestStatus.State.FAILED);
+        });
+    }
+
+    @Test
     void a_job_waits_for_the_executor_of_the_only_provider_that_is_large_enough() {
         MarketScenario.shared(s -> {
             s.cheap().call(node -> node.setJobKinds(Set.of("sum")));
