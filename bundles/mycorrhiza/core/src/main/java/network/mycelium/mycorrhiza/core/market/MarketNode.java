@@ -85,6 +85,7 @@ public final class MarketNode {
         node.setMembers(members);
         departed.removeIf(node::isMember);
         provider.publisher.membersChanged();
+        provider.grants.membersChanged();
         requester.membersChanged(departed);
         if (broker != null) {
             broker.membersChanged();

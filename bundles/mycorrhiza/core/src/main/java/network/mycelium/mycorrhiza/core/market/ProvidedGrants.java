@@ -63,6 +63,7 @@ final class ProvidedGrants {
         private long since;
         private long renewedAt;
         private int renewals;
+        private boolean disconnected;
 
         Lease(Wire.Reserved reserved, PeerId requester, Amounts amounts) {
             this.id = reserved.getAssignment().getGrant();
@@ -106,6 +107,16 @@ final class ProvidedGrants {
             long until = Math.min(until(), node.now());
             auditor.used(requester, amounts, Math.max(0, until - renewedAt));
             renewedAt = node.now();
+            disconnected = false;
+        }
+
+        /// A requester that could not reach this node has given the grant up, and does not sign for its last part.
+        void meterLastPart() {
+            if (active && !disconnected && !node.timers.suspendedSince(renewedAt)) {
+                long charged =
+                        Math.min(until(), node.now()) - renewedAt + shortfall(Math.min(duration, node.now() - since));
+                auditor.used(requester, amounts, Math.max(0, charged));
+            }
         }
     }
 
@@ -122,6 +133,10 @@ final class ProvidedGrants {
     /// What a grant that lasted this long is charged in addition. Each grant takes its capacity for at least one round.
     static long shortfall(long millis) {
         return Math.max(0, Broker.ROUND_INTERVAL - millis);
+    }
+
+    void membersChanged() {
+        leases.values().forEach(lease -> lease.disconnected |= !node.isMember(lease.requester));
     }
 
     Amounts held() {
@@ -216,8 +231,7 @@ final class ProvidedGrants {
         for (Lease other : List.copyOf(leases.values())) {
             if (other.active && other.requester.equals(lease.requester)) {
                 if (other.request().equals(lease.request())) {
-                    other.meter();
-                    end(other, Wire.EndCause.END_CAUSE_LAPSED, "A newer grant serves the request.");
+                    lapse(other, "A newer grant serves the request.");
                 } else {
                     total = total.plus(other.amounts);
                 }
@@ -228,12 +242,16 @@ final class ProvidedGrants {
         lease.since = node.now();
         lease.renewedAt = node.now();
         lease.publish(Grant.State.ACTIVE, "");
-        audit(lease.requester);
     }
 
     void onRelease(PeerId requester, Wire.Release release) {
         Lease lease = leases.get(release.getGrant());
-        if (lease != null && lease.requester.equals(requester)) {
+        if (lease == null || !lease.requester.equals(requester)) {
+            return;
+        }
+        if (lease.active && release.getLost()) {
+            lapse(lease, "The requester lost the grant.");
+        } else {
             complete(lease, Wire.EndCause.END_CAUSE_COMPLETED, "", "The requester released the grant.");
             if (!lease.active && !declines.of(requester, node.now()).tryTake(node.now())) {
                 unconfirmed.add(requester);
@@ -280,9 +298,7 @@ final class ProvidedGrants {
     }
 
     private void reclaim(Lease lease, String reason) {
-        if (lease.active) {
-            lease.meter();
-        }
+        lease.meterLastPart();
         end(lease, Wire.EndCause.END_CAUSE_RECLAIMED, reason);
     }
 
@@ -298,15 +314,19 @@ final class ProvidedGrants {
                         lease.requester, Misconduct.NOT_CONFIRMED, "It did not confirm the grant " + lease.id + ".");
             }
         } else if (now >= lease.renewedAt + LEASE) {
-            end(lease, Wire.EndCause.END_CAUSE_LAPSED, "The grant was not renewed for 25 s.");
-            // This time is not metered, so a requester that never renews would stay first in line.
-            blockIfAtFault(lease.requester, lease.renewedAt);
+            lapse(lease, "The grant was not renewed for 25 s.");
         } else if (lease.job.isPresent()) {
             String reason = "The job exceeded the request's duration.";
             complete(lease, Wire.EndCause.END_CAUSE_JOB_FAILED, reason, reason);
         } else {
             complete(lease, Wire.EndCause.END_CAUSE_COMPLETED, "", "Its duration passed.");
         }
+    }
+
+    /// The time since the last renewal is not metered, so a requester that always lapses would stay first in line.
+    private void lapse(Lease lease, String reason) {
+        end(lease, Wire.EndCause.END_CAUSE_LAPSED, reason);
+        blockIfAtFault(lease.requester, lease.renewedAt);
     }
 
     /// A requester is not at fault for its silence if it is unreachable, or if this node was suspended.
@@ -334,11 +354,8 @@ final class ProvidedGrants {
 
     private void complete(Lease lease, Wire.EndCause cause, String text, String reason) {
         remove(lease, cause, text, Grant.State.COMPLETED, reason);
-        if (lease.active) {
-            lease.meter();
-            auditor.used(lease.requester, lease.amounts, shortfall(Math.min(lease.duration, node.now() - lease.since)));
-            audit(lease.requester);
-        }
+        lease.meterLastPart();
+        audit(lease.requester);
     }
 
     private void end(Lease lease, Wire.EndCause cause, String reason) {

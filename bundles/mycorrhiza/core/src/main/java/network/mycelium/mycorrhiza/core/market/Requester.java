@@ -217,7 +217,7 @@ final class Requester implements HeldGrant.Listener {
     void onRenewed(PeerId provider, Wire.Renewed renewed) {
         OpenRequest request = open.get(renewed.getRequest());
         if (request == null || !holds(request, provider, renewed.getGrant())) {
-            release(provider, WireValues.id(renewed.getGrant()));
+            release(provider, WireValues.id(renewed.getGrant()), true);
         } else if (request.grant.acknowledge(renewed.getNumber())) {
             start(request);
             request.save(node.ports.store());
@@ -272,7 +272,7 @@ final class Requester implements HeldGrant.Listener {
     @Override
     public void unreachable(OpenRequest request) {
         HeldGrant grant = request.grant;
-        release(grant.provider, grant.id);
+        release(grant.provider, grant.id, true);
         blame(grant);
         String reason = grant.wasWatching() ? "The provider did not respond." : "This node was suspended.";
         requeue(request, grant.provenMillis(), reason);
@@ -339,9 +339,14 @@ final class Requester implements HeldGrant.Listener {
     }
 
     private void release(PeerId provider, String grant) {
+        release(provider, grant, false);
+    }
+
+    private void release(PeerId provider, String grant, boolean lost) {
         node.send(
                 provider,
-                NodeContext.message().setRelease(Wire.Release.newBuilder().setGrant(grant)));
+                NodeContext.message()
+                        .setRelease(Wire.Release.newBuilder().setGrant(grant).setLost(lost)));
     }
 
     private RequestStatus publish(RequestStatus status) {
