@@ -14,7 +14,7 @@ import network.mycelium.support.protobuf.StrictParser;
 /// What a broker knows at one moment.
 ///
 /// @param queue the waiting requests of all members, first in line first
-/// @param usage the live members that gave or used capacity
+/// @param usage the members that gave or used capacity, including those that the broker saw leave
 public record BrokerView(
         List<OfferStatus> offers, List<Entry> queue, List<network.mycelium.mycorrhiza.market.MemberUsage> usage) {
     private static final StrictParser<ReportWire.BrokerReport> PARSER =

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
 import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
@@ -65,18 +66,20 @@ final class UsageLedger {
 
     /// The recent use of the live members that have any.
     Map<PeerId, MemberUsage> usage() {
+        return usage(node.members().keySet().stream());
+    }
+
+    private Map<PeerId, MemberUsage> usage(Stream<PeerId> members) {
         Map<PeerId, MemberUsage> usage = new LinkedHashMap<>();
-        for (PeerId member : node.members().keySet()) {
-            if (byMember.containsKey(member)) {
-                usage.put(member, sums.computeIfAbsent(member, this::sum));
-            }
-        }
+        members.filter(byMember::containsKey)
+                .forEach(member -> usage.put(member, sums.computeIfAbsent(member, this::sum)));
         return usage;
     }
 
     List<network.mycelium.mycorrhiza.market.MemberUsage> view() {
         Instant now = node.timers.instant();
-        Map<PeerId, MemberUsage> usage = usage();
+        Map<PeerId, MemberUsage> usage =
+                usage(Stream.concat(node.members().keySet().stream(), node.departedSince(Long.MIN_VALUE)));
         Consumption total =
                 usage.values().stream().map(one -> one.at(now).used()).reduce(Consumption.NONE, Consumption::plus);
         return usage.keySet().stream()

@@ -159,6 +159,7 @@ class InvalidMessageTest {
     }
 
     @Test
+    @Tag("slow")
     void large_requests_are_limited_in_bytes_and_sent_in_batches() {
         var market = new SimulatedMarket(1, 2);
         Set<PeerId> many = IntStream.range(0, 1000)

@@ -93,6 +93,7 @@ class MarketFairnessTest {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_gave_capacity_gets_up_to_twice_the_share() {
         MarketScenario.empty(s -> {
             s.dear().share(SimulatedMarket.offer(16, 1));
@@ -151,6 +152,7 @@ class MarketFairnessTest {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_declines_every_reservation_does_not_stay_first_in_line() {
         MarketScenario.empty(s -> {
             s.cheap().share(SimulatedMarket.offer(16, 1));

@@ -124,6 +124,8 @@ class MarketFaultTest {
             assertThat(s.broker().view().offers())
                     .extracting(OfferStatus::provider)
                     .containsExactly(s.dear().peer);
+            assertThat(s.broker().view().usage())
+                    .anyMatch(usage -> usage.member().equals(s.cheap().peer));
             assertThat(s.grantedSeconds(id)).isCloseTo(70, within(0.1));
             assertThat(s.user().reports)
                     .containsExactly(new SimulatedNode.Report(s.cheap().peer, Misconduct.BROKEN_GRANT));

@@ -148,6 +148,7 @@ class MarketLoadTest {
     }
 
     @Test
+    @Tag("slow")
     void the_same_seed_gives_the_same_run() {
         assertThat(contended(7).simulation.fingerprint())
                 .isEqualTo(contended(7).simulation.fingerprint());
