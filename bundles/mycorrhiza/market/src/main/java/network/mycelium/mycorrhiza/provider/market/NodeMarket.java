@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import network.mycelium.component.Director;
@@ -65,6 +66,7 @@ public final class NodeMarket implements Market {
 
     private final OwnerConditions conditions;
     private final ControlLoop watcher = ControlLoop.adaptive("market-host", OwnerConditions.PERIOD, this::refresh);
+    private final AtomicBoolean wasBroker = new AtomicBoolean();
     private final ProviderDistrust distrust;
     private final AutoCloseable protocol;
     private final AutoCloseable watching;
@@ -137,12 +139,14 @@ public final class NodeMarket implements Market {
         watcher.wake();
     }
 
-    /// What this node's status line tells the other members.
+    /// What this node's status line tells the other members. No event announces a change of the node's type.
     String role() {
         Topology mesh = topology;
-        return settings.broker() || (mesh != null && mesh.card().type() == NodeType.RESOURCE_BROKER)
-                ? MarketMembers.BROKER
-                : MarketMembers.MEMBER;
+        boolean broker = settings.broker() || (mesh != null && mesh.card().type() == NodeType.RESOURCE_BROKER);
+        if (wasBroker.getAndSet(broker) != broker) {
+            watcher.wake();
+        }
+        return broker ? MarketMembers.BROKER : MarketMembers.MEMBER;
     }
 
     MarketMembers members() {
