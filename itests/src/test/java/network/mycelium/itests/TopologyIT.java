@@ -126,7 +126,7 @@ class TopologyIT {
     private void isUpdatedAndRemoved(TestNetwork network, List<NodeProcess> all) throws Exception {
         NodeProcess founder = all.getFirst();
         network.publish(founder, BuiltComponents.withVersion("mesh", "0.1.1", temp));
-        direct(founder, "mesh@0.1.1", "--set", "card.seconds=1");
+        direct(founder, "mesh@0.1.1", "--set", PID + "/card.seconds=1");
         for (NodeProcess node : all) {
             await().untilAsserted(() -> assertThat(rows(node, "component", "list"))
                     .extracting(row -> row.getString("name") + row.getString("version") + row.getString("state"))
@@ -151,9 +151,9 @@ class TopologyIT {
     void a_lone_node_refuses_bad_input_and_answers_over_http_as_described() throws Exception {
         try (var network = new TestNetwork(temp).set("network.mycelium.http", "port = 0")) {
             NodeProcess node = network.node("founder");
-            node.send("component", "load", "mesh").ok();
-            assertThat(topology(node, "map").err()).contains("network");
+            assertThat(node.send("component", "load", "mesh").err()).contains("in no network", "network init");
             network.init(node);
+            node.send("component", "load", "mesh").ok();
             awaitMap(List.of(node), 0);
             assertThat(json(node, "health").getDouble("connectivity")).isOne();
             assertThat(topology(node, "paths founder").err()).contains("two different members");
