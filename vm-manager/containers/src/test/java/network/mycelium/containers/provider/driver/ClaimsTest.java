@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /// What a replica in a grant reserves. The fake inventory fails any ordinary reservation.
 class ClaimsTest {
     private static final Deployment WEB = Document.parse("""
-            {"name": "web", "image": "nginx", "placement": {"grant": "r-1"}, "resources": {"memoryMiB": 8}}""").deployment();
+            {"name": "web", "image": "nginx", "placement": {"grant": "r-1"},
+             "resources": {"memoryMiB": 8}}""").deployment();
 
     private final List<String> events = new ArrayList<>();
     private final CleanupStack cleanup = new CleanupStack();
