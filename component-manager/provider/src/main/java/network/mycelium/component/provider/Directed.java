@@ -153,7 +153,7 @@ final class Directed implements DirectedComponents, AutoCloseable {
         changes.lock().lock();
         try {
             set = changes.set();
-            draft = changes.draft(new Change(Change.Kind.LOAD, spec, "", false));
+            draft = draft(spec, set);
         } finally {
             changes.lock().unlock();
         }
@@ -176,6 +176,20 @@ final class Directed implements DirectedComponents, AutoCloseable {
         var result = new Described(spec, set, described);
         lastDescribed = draft.install().isEmpty() ? result : null;
         return result.qualified(settings);
+    }
+
+    private Draft draft(String spec, NodeSet set) throws ComponentException {
+        try {
+            return changes.draft(new Change(Change.Kind.LOAD, spec, "", false));
+        } catch (ComponentException e) {
+            // A singleton cannot load beside its running version, which the directive will replace.
+            String name = spec.split("@", 2)[0];
+            if (set.components().values().stream()
+                    .noneMatch(loaded -> loaded.name().equals(name))) {
+                throw e;
+            }
+            return changes.draft(new Change(Change.Kind.UPDATE, spec, "", false));
+        }
     }
 
     /// The settings that a loaded component describes, while the node has this set of components.
