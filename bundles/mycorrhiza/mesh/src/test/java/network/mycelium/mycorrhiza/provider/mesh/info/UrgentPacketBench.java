@@ -13,7 +13,9 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import network.mycelium.testkit.Metric;
 import network.mycelium.testkit.NodeProcess;
@@ -25,7 +27,10 @@ public final class UrgentPacketBench {
     private static final int BANDWIDTH = 1 << 20;
     private static final String BULK = "{\"data\":\"" + "x".repeat(16_000) + "\"}";
     private static final double BULK_PER_SECOND = 0.8 * BANDWIDTH / 16_300;
-    private static final int WARM_UP = 50;
+
+    /// Fewer than the backlog of the control socket. A host that is too slow shows as a lower load.
+    private static final int CALLERS = 16;
+
     private static final int PROBES = 100;
 
     private UrgentPacketBench() {}
@@ -39,6 +44,8 @@ public final class UrgentPacketBench {
             }
             await().until(() ->
                     both.getFirst().send("topology", "paths", "node1").exit() == 0);
+            // The first run warms the nodes up.
+            measure(both.getFirst());
             Metric.print(measure(both.getFirst()), List.of(arguments).contains("--json"));
         } finally {
             try (Stream<Path> files = Files.walk(temp)) {
@@ -51,20 +58,33 @@ public final class UrgentPacketBench {
 
     private static List<Metric> measure(NodeProcess sender) throws Exception {
         var random = new Random(1);
+        var slots = new Semaphore(CALLERS);
         List<Future<Double>> bulk = new ArrayList<>();
         List<Future<Double>> urgentProbes = new ArrayList<>();
         List<Future<Double>> bulkProbes = new ArrayList<>();
         double bytes = sender.metric("mycelium_info_sent_bytes_total");
         long start = System.nanoTime();
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            BiFunction<String, String, Future<Double>> publish = (payload, options) -> {
+                slots.acquireUninterruptibly();
+                return callers.submit(() -> {
+                    try {
+                        return millis(sender, payload, options.split(" ", -1));
+                    } finally {
+                        slots.release();
+                    }
+                });
+            };
             // Bulk packets arrive at random, and every tenth is followed by two small probes.
-            for (long due = start; urgentProbes.size() < WARM_UP + PROBES; ) {
-                due += (long) (1e9 / BULK_PER_SECOND * random.nextExponential());
+            for (long due = start; urgentProbes.size() < PROBES; ) {
+                // Catching up after a long stall would exceed the sender's rate limit.
+                due = Math.max(due, System.nanoTime() - 100_000_000)
+                        + (long) (1e9 / BULK_PER_SECOND * random.nextExponential());
                 LockSupport.parkNanos(due - System.nanoTime());
-                bulk.add(callers.submit(() -> millis(sender, BULK, "--priority", "bulk")));
+                bulk.add(publish.apply(BULK, "--priority bulk"));
                 if (bulk.size() % 10 == 0) {
-                    urgentProbes.add(callers.submit(() -> millis(sender, "{}", "--priority", "urgent", "--ack")));
-                    bulkProbes.add(callers.submit(() -> millis(sender, "{}", "--priority", "bulk", "--ack")));
+                    urgentProbes.add(publish.apply("{}", "--priority urgent --ack"));
+                    bulkProbes.add(publish.apply("{}", "--priority bulk --ack"));
                 }
             }
         }
@@ -94,10 +114,6 @@ public final class UrgentPacketBench {
     }
 
     private static double percentile(List<Future<Double>> probes, int percent) {
-        return probes.stream()
-                .skip(WARM_UP)
-                .mapToDouble(Future::resultNow)
-                .sorted()
-                .toArray()[PROBES * percent / 100 - 1];
+        return probes.stream().mapToDouble(Future::resultNow).sorted().toArray()[PROBES * percent / 100 - 1];
     }
 }
