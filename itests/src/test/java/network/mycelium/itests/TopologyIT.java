@@ -164,7 +164,7 @@ class TopologyIT {
                     .contains("128");
             node.send("node", "config", PID, "region=two words");
             await().untilAsserted(
-                            () -> assertThat(node.send("node", "health").out()).contains("region is not applied"));
+                            () -> assertThat(node.send("node", "health").err()).contains("region is not applied"));
 
             node.send("component", "load", "market").ok();
             await().until(() -> node.send("market", "status").exit() == 0);
