@@ -156,8 +156,7 @@ class MarketIT {
 
             String held = json(user, "request --cpus 1 --accept node1 --wait").getString("id");
             network.publish(user, BuiltComponents.withVersion("market", "0.1.1", temp));
-            String share = "network.mycelium.market/share.";
-            TestNetwork.direct(user, "market@0.1.1", "--set", share + "slots=2", "--set", share + "cpus=1");
+            TestNetwork.direct(user, "market@0.1.1", "--set", "share.slots=2", "--set", "share.cpus=1");
             for (NodeProcess node : all) {
                 await().untilAsserted(() -> assertThat(rows(node, "component", "list"))
                         .filteredOn(row -> row.getString("name").equals("market"))
