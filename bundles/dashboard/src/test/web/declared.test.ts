@@ -6,6 +6,7 @@ import { Query } from '../../main/web/api/query.ts';
 import { action } from '../../main/web/declared/actions.ts';
 import type { Field } from '../../main/web/declared/definition.ts';
 import { collect, parse } from '../../main/web/declared/definition.ts';
+import { graphOf } from '../../main/web/declared/graph.ts';
 import { alerts } from '../../main/web/declared/section.ts';
 import { Source } from '../../main/web/declared/source.ts';
 import { fill, formatted, warns } from '../../main/web/declared/values.ts';
@@ -42,6 +43,14 @@ test('an invalid view or a taken ID is reported, and the other views stay', () =
     view('d', json('members')), view('e', '', 'too large'), view('f', json('two'))], ['members']);
   assert.deepEqual(sections.map((section) => section.id), ['one', 'two']);
   assert.deepEqual(problems.map((text) => /view of (\w)/.exec(text)?.[1]), ['b', 'c', 'd', 'e']);
+});
+
+test('a graph has each link once, and marks a node without links', () => {
+  const { nodes, links } = graphOf({ show: 'graph', source: {}, name: 'id', links: 'to', group: 'region' },
+    [{ id: 'oak', to: ['elm'], region: 'eu' }, { id: 'elm', to: ['oak'] }, { id: 'ash', to: null }]);
+  assert.deepEqual(links, [['elm', 'oak']]);
+  assert.deepEqual(nodes.map((node) => [node.name, node.labels.get('region'), node.condition]),
+    [['oak', 'eu', 'well'], ['elm', '', 'well'], ['ash', '', 'warn']]);
 });
 
 test('a template takes only own fields, and expands no value again', () => {

@@ -6,7 +6,7 @@ export interface SectionDefinition {
   actions?: ActionDefinition[];
 }
 
-export type Part = FactsPart | TablePart | UsagePart | LogPart;
+export type Part = FactsPart | TablePart | UsagePart | LogPart | GraphPart;
 export interface FactsPart { show: 'facts'; source: SourceDefinition; fields: Field[] }
 export interface TablePart {
   show: 'table'; source: SourceDefinition; fields: Field[]; title?: string; empty?: string; limit?: number;
@@ -16,6 +16,7 @@ export interface UsagePart {
   show: 'usage'; source: SourceDefinition; name: string; cpu: string; memory: string; limit?: string; empty?: string;
 }
 export interface LogPart { show: 'log'; command: string[]; options?: Record<string, string> }
+export interface GraphPart { show: 'graph'; source: SourceDefinition; name: string; links: string; group?: string }
 
 export interface SourceDefinition {
   command?: string[]; status?: string; seconds?: number; optional?: boolean;
@@ -95,6 +96,7 @@ const PARTS: Record<string, Check> = {
   table: object({ show: text, source, fields }, { title: text, empty: text, limit: positive, actions }),
   usage: object({ show: text, source, name: text, cpu: text, memory: text }, { limit: text, empty: text }),
   log: object({ show: text, command }, { options }),
+  graph: object({ show: text, source, name: text, links: text }, { group: text }),
 };
 const part: Check = (value, at) => {
   const show = isObject(value) ? value.show : undefined;

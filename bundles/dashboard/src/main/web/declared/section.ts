@@ -14,6 +14,7 @@ import { action } from './actions.ts';
 import type { ActionDefinition, FactsPart, Part, SectionDefinition, SourceDefinition, TablePart, UsagePart }
   from './definition.ts';
 import { column, shown } from './fields.ts';
+import { graphView } from './graph.ts';
 import { Source } from './source.ts';
 import type { Row } from './values.ts';
 import { callOf, fill, plain, valueOf, warns } from './values.ts';
@@ -40,6 +41,7 @@ export function declared(definition: SectionDefinition, context: Context, variab
     switch (part.show) {
       case 'facts': return factsView(part, sourceOf(part.source));
       case 'usage': return usageView(part, sourceOf(part.source));
+      case 'graph': return graphView(part, sourceOf(part.source));
       case 'log': return logView(client, callOf(part.command, part.options, variables));
       default: return tableView(definition.id, part, sourceOf(part.source),
         (row) => buttons(part.actions, { ...variables, ...row }, 'quiet'));
