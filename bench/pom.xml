@@ -29,6 +29,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.json</groupId><artifactId>json</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId></dependency>
   </dependencies>
