@@ -128,7 +128,7 @@ public class BundledComponentsIT {
         uses.put("mdns", this::useMdns);
         uses.put("mesh", () -> contains(run("topology", "health"), "overall"));
         uses.put("ram", () -> contains(run("ram", "status"), "(none)"));
-        uses.put("simulate", () -> contains(run("simulate", "growth", "--steps", "10"), "simulated"));
+        uses.put("simulate", () -> contains(run("simulate", "growth", "--steps", "10"), "Simulated growth"));
         uses.put("spores", () -> contains(run("spore", "status"), "latent"));
         uses.put("ssh", this::useSsh);
         uses.put("trust", () -> contains(run("trust", "list"), "founder"));

@@ -22,6 +22,8 @@ import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.setting.Metatype;
@@ -97,13 +99,24 @@ final class NodeInterfaces {
                 try (InputStream in = jar.getInputStream(entry)) {
                     if (entry.getName().matches(Metatype.FOLDER + "/.+\\.xml")) {
                         Metatype.read(in).forEach(this::settings);
-                    } else if (entry.getName().matches("network/mycelium/.+\\.class")) {
-                        PROTOCOL.matcher(new String(in.readAllBytes(), ISO_8859_1))
-                                .results()
-                                .forEach(protocol -> lines.put("protocol " + protocol.group(1), "spoken"));
+                    } else {
+                        protocols(entry.getName(), in);
                     }
                 }
             }
+        }
+    }
+
+    private void protocols(String name, InputStream in) throws IOException {
+        if (name.equals("classes.jar")) {
+            var packed = new ZipInputStream(in);
+            for (ZipEntry entry; (entry = packed.getNextEntry()) != null; ) {
+                protocols(entry.getName(), packed);
+            }
+        } else if (name.matches("network/mycelium/.+\\.class")) {
+            PROTOCOL.matcher(new String(in.readAllBytes(), ISO_8859_1))
+                    .results()
+                    .forEach(protocol -> lines.put("protocol " + protocol.group(1), "spoken"));
         }
     }
 
