@@ -68,9 +68,12 @@ record BundleTraits(Bundle bundle) {
                 case null, default -> {}
             }
         }
-        promised.removeIf(service ->
-                components.stream().anyMatch(one -> one.bundle().equals(bundle) && one.provides(service))
-                        || !registered(service).isEmpty());
+        for (DsComponent component : components) {
+            if (component.bundle().equals(bundle)) {
+                promised.removeAll(List.of(component.description().serviceInterfaces));
+            }
+        }
+        promised.removeIf(service -> !registered(service).isEmpty());
         return promised;
     }
 
