@@ -12,7 +12,7 @@ import network.mycelium.testkit.Metric;
 
 /// Measures the flow analysis and both simulations, and reports the simulated figures of the default stress run.
 public final class SimulateBench {
-    private static final int SEEDS = 5;
+    private static final int SEEDS = Integer.getInteger("runs", 3);
 
     private SimulateBench() {}
 
