@@ -24,8 +24,8 @@ public enum Exclusion {
     LABELS(true, "lacks a label", "lack a label"),
     /// The request names other providers.
     NOT_ACCEPTED(true, "is not accepted", "are not accepted"),
-    /// The requester distrusts the provider.
-    DISTRUSTED(true, "is distrusted", "are distrusted"),
+    /// The request excludes the provider. It does not say whether a user or a trust score chose that.
+    DISTRUSTED(true, "is avoided (by --avoid or for low trust)", "are avoided (by --avoid or for low trust)"),
     /// The daily hours are shorter than the duration.
     HOURS(true, "is shared for too few hours", "are shared for too few hours"),
     /// The price is above the limit.
@@ -38,8 +38,8 @@ public enum Exclusion {
     ON_BATTERY(false, "is on battery", "are on battery"),
     /// The node is in maintenance.
     MAINTENANCE(false, "is in maintenance", "are in maintenance"),
-    /// The provider refused this request recently.
-    REFUSED(false, "refused the request", "refused the request"),
+    /// The provider recently refused this request, or a grant between the two members broke.
+    REFUSED(false, "is skipped after a refusal or a broken grant", "are skipped after a refusal or a broken grant"),
     /// Other workloads use the capacity until an unknown time.
     IN_USE(false, "is used by other workloads", "are used by other workloads"),
     /// The earliest window starts after the deadline.

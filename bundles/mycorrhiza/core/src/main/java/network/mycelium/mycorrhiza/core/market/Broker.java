@@ -87,8 +87,13 @@ final class Broker {
     }
 
     void onAnnounce(PeerId member, Wire.Announce announce) {
+        boolean wasAvailable = book.isAvailable(member);
         if (!book.update(member, announce)) {
             return;
+        }
+        if (!wasAvailable && book.isAvailable(member)) {
+            // A request that met the start of a pause would otherwise lose its turn to the ones behind it.
+            queue.requests().forEach(request -> request.refusals.forgiveFirst(member));
         }
         announce.getDecisionsList().forEach(decision -> assignments.onDecision(member, decision));
         if (announce.getReceiptsList().stream().allMatch(receipt -> ledger.merge(member, receipt))) {
@@ -232,7 +237,7 @@ final class Broker {
                 providers = new HashSet<>(providers);
                 providers.addAll(refusals);
             }
-            return new WaitingRequest(request.key, request.requester, request.request, request.since, providers);
+            return new WaitingRequest(request.key, request.requester, request.request, request.rankedSince, providers);
         };
     }
 

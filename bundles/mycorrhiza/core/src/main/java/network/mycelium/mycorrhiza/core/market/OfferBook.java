@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.auction.Offer;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.Backoff;
 
@@ -152,6 +153,11 @@ final class OfferBook {
         source.sequence = announce.getSequence();
         changed.run();
         return true;
+    }
+
+    boolean isAvailable(PeerId member) {
+        KnownOffer offer = sources.get(member).offer;
+        return offer != null && offer.status() == Offer.Status.AVAILABLE;
     }
 
     boolean heardAll() {

@@ -126,7 +126,7 @@ final class OpenRequest {
                 .setAttempt(attempt)
                 .setNeed(need)
                 .setJobKind(jobKind())
-                .setWaited(Math.max(0, now.toEpochMilli() - created.toEpochMilli() - served))
+                .setWaited(Math.max(0, now.toEpochMilli() - created.toEpochMilli()))
                 .setAdmitted(admitted)
                 .build();
     }
@@ -136,7 +136,7 @@ final class OpenRequest {
             Optional<Grant> active = Optional.of(grant.view(Grant.State.ACTIVE, ""));
             return status(RequestStatus.State.GRANTED, "", active, Optional.empty());
         }
-        String why = interruption.isEmpty() ? reason : interruption + " " + reason;
+        String why = interruption.isEmpty() ? reason : reason + " " + interruption;
         return new RequestStatus(
                 id, request, job, RequestStatus.State.WAITING, created, place, why, Optional.empty(), Optional.empty());
     }

@@ -43,6 +43,14 @@ final class Penalties {
         update();
     }
 
+    /// Ends a penalty, unless it is for a repeated failure. The failure still counts towards the next one.
+    void forgiveFirst(PeerId member) {
+        if (contains(member) && penalties.get(member).length().equals(backoff.next(Duration.ZERO))) {
+            penalties.put(member, new Penalty(penalties.get(member).length(), timers.now()));
+            update();
+        }
+    }
+
     boolean contains(PeerId member) {
         Penalty penalty = penalties.get(member);
         return penalty != null && penalty.until() > timers.now();

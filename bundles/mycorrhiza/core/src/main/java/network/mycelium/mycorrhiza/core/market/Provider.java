@@ -214,7 +214,7 @@ final class Provider {
         if (unavailable.isEmpty()) {
             grants.reclaimAbove(offer.terms().amounts(), "The owner reduced the offer.");
         } else {
-            grants.reclaimAbove(Amounts.NONE, "The provider is " + unavailable + ".");
+            grants.reclaimAbove(Amounts.NONE, "The provider was " + unavailable + ".");
         }
         if (grants.size() > 0 && !offer.terms().hours().isAlways()) {
             closingTime.at(closesAt());

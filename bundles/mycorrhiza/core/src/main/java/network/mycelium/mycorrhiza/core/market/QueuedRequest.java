@@ -19,11 +19,20 @@ final class QueuedRequest {
     final PeerId requester;
     final ResourceRequest request;
     final String jobKind;
+
+    /// When the requester claims to have created it. This orders only that member's own requests.
+    final Instant created;
+
+    /// As [#created], as far as the broker believes it.
     final Instant since;
+
     final int bytes;
 
     /// The providers that refused the request recently.
     final Penalties refusals;
+
+    /// The start of its waiting in a round; see [RequestQueue#line].
+    Instant rankedSince;
 
     Wire.Admission admission;
 
@@ -47,7 +56,10 @@ final class QueuedRequest {
         this.requester = requester;
         this.request = WireValues.read(ask.getNeed(), timers.instant());
         this.jobKind = WireValues.jobKind(ask.getJobKind());
-        this.since = timers.instant().minusMillis(Math.min(maxWaited, WireValues.millis(ask.getWaited())));
+        long age = WireValues.millis(ask.getWaited());
+        this.created = timers.instant().minusMillis(age);
+        this.since = timers.instant().minusMillis(Math.min(maxWaited, age));
+        this.rankedSince = since;
         this.bytes = OpenRequest.sizeOf(ask.getNeed());
         this.refusals = new Penalties(timers, REFUSALS, changed);
         this.admission = ask.getAdmitted() ? Wire.Admission.ADMISSION_ADMITTED : Wire.Admission.ADMISSION_PENDING;

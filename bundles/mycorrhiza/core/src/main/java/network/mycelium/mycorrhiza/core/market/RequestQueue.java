@@ -1,7 +1,9 @@
 package network.mycelium.mycorrhiza.core.market;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,13 @@ final class RequestQueue {
         private MemberQueue(PeerId member) {
             this.member = member;
             this.prefix = member + "/";
+        }
+
+        /// A request whose grant broke arrives again after newer ones.
+        List<QueuedRequest> oldestFirst() {
+            return requests.values().stream()
+                    .sorted(Comparator.comparing(request -> request.created))
+                    .toList();
         }
 
         private void add(Wire.Ask ask) {
@@ -136,12 +145,29 @@ final class RequestQueue {
                 .sum();
         int part = total <= limit ? limit : Math.max(1, limit / queues.size());
         Map<String, QueuedRequest> line = new LinkedHashMap<>();
-        queues.values().stream()
-                .flatMap(queue -> queue.requests.values().stream()
-                        .filter(QueuedRequest::isInLine)
-                        .limit(part))
-                .forEach(request -> line.put(request.key, request));
+        for (MemberQueue queue : queues.values()) {
+            List<QueuedRequest> own = queue.oldestFirst().stream()
+                    .filter(QueuedRequest::isInLine)
+                    .limit(part)
+                    .toList();
+            rank(own);
+            own.forEach(request -> line.put(request.key, request));
+        }
         return line;
+    }
+
+    /// Makes a round serve one member's requests oldest first, although the broker limits claims of earlier waiting.
+    /// The newer ones step back, so a false claim gains only the millisecond that separates two ranks.
+    private static void rank(List<QueuedRequest> oldestFirst) {
+        Instant latest = Instant.MIN;
+        for (QueuedRequest request : oldestFirst) {
+            latest = request.since.isAfter(latest) ? request.since : latest;
+            request.rankedSince = latest;
+        }
+        for (QueuedRequest request : oldestFirst.reversed()) {
+            request.rankedSince = request.rankedSince.isBefore(latest) ? request.rankedSince : latest;
+            latest = request.rankedSince.minusMillis(1);
+        }
     }
 
     Stream<QueuedRequest> requests() {

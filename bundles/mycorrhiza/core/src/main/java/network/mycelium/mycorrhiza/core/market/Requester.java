@@ -2,6 +2,7 @@ package network.mycelium.mycorrhiza.core.market;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,10 @@ final class Requester implements HeldGrant.Listener {
     private final NodeContext node;
     private final Map<String, OpenRequest> open = new LinkedHashMap<>();
     private final SequencedMap<String, RequestStatus> ended = new LinkedHashMap<>();
+
+    /// When each provider last took capacity back, unless it has completed a grant since.
+    private final Map<PeerId, Long> reclaimedAt = new HashMap<>();
+
     private int bytes;
 
     Requester(NodeContext node, ReceiptBook receipts) {
@@ -260,12 +265,20 @@ final class Requester implements HeldGrant.Listener {
             finish(request, RequestStatus.State.COMPLETED, "Its duration passed.", Optional.empty());
         } else {
             if (end.getCause() == Wire.EndCause.END_CAUSE_RECLAIMED || end.getCause() == Wire.EndCause.UNRECOGNIZED) {
-                // The owner may do this. A cheap provider that always does would otherwise keep the request forever.
-                demand.avoided.add(provider);
+                onReclaimed(grant);
             } else {
                 blame(grant);
             }
             requeue(request, served, text.isEmpty() ? "The provider ended the grant early." : text);
+        }
+    }
+
+    /// The owner may do this, and avoiding the provider lets other members pass. A cheap provider that always does
+    /// would keep the request forever, so the second time in a row counts. Grants that end together count once.
+    private void onReclaimed(HeldGrant grant) {
+        Long last = reclaimedAt.put(grant.provider, node.now());
+        if (last != null && node.now() - grant.millisSinceConfirmation() >= last) {
+            demand.avoided.add(grant.provider);
         }
     }
 
@@ -322,6 +335,9 @@ final class Requester implements HeldGrant.Listener {
     private void finish(OpenRequest request, RequestStatus.State state, String reason, Optional<String> result) {
         Optional<Grant> last =
                 Optional.ofNullable(request.grant).flatMap(grant -> grant.close(Grant.State.COMPLETED, reason));
+        if (state == RequestStatus.State.COMPLETED) {
+            reclaimedAt.remove(request.grant.provider);
+        }
         request.deadline.cancel();
         open.remove(request.id);
         bytes -= request.bytes;

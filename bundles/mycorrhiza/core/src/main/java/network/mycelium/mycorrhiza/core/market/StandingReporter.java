@@ -20,6 +20,7 @@ final class StandingReporter {
     private static final int PUSHED = 16;
 
     private static final int BATCH_BYTES = 256 << 10;
+    private static final String NEVER = "No member could ever serve it. ";
 
     private final NodeContext node;
     private final OfferBook book;
@@ -60,7 +61,7 @@ final class StandingReporter {
         Wire.Standing.Builder standing = Wire.Standing.newBuilder();
         int index = 0;
         int bytes = 0;
-        for (QueuedRequest request : queue.requests.values()) {
+        for (QueuedRequest request : queue.oldestFirst()) {
             boolean undecided = heardAll && request.admission == Wire.Admission.ADMISSION_PENDING;
             if (request.reported == null || undecided || (changes && index < PUSHED)) {
                 Wire.Place place = place(request);
@@ -108,7 +109,8 @@ final class StandingReporter {
     }
 
     private boolean isImpossible(QueuedRequest request) {
-        if (!explain(request).impossible()) {
+        Explanation present = explain(request);
+        if (offers.isEmpty() || (present.offers() > 0 && !present.impossible())) {
             return false;
         }
         // A member may return, and a provider may load the job's executor.
@@ -127,11 +129,14 @@ final class StandingReporter {
             return heardAll ? "No member shares capacity." : "The broker is collecting the offers.";
         }
         if (offers.stream().noneMatch(offer -> offer.runs(request.jobKind))) {
-            return "No member that shares capacity runs jobs of the kind " + request.jobKind + ".";
+            String text = "No member that shares capacity runs jobs of the kind " + request.jobKind + ".";
+            return request.admission == Wire.Admission.ADMISSION_REFUSED
+                    ? NEVER + why(waiting.apply(request), roundOffers).text(node::name) + " " + text
+                    : text;
         }
         String text = explain(request).text(node::name);
         if (request.admission == Wire.Admission.ADMISSION_REFUSED) {
-            return "No member could ever serve it. " + text;
+            return NEVER + text;
         }
         return request.refusals.active().isEmpty() ? text : text + " " + request.lastRefusal;
     }

@@ -60,7 +60,7 @@ class ExplanationTest {
         check(true, "has too few job slots", ResourceRequest.of(Amounts.NONE.withSlots(1), HOUR), oak);
         check(true, "lacks a label", cpus(1).withLabels(Map.of("arch", "arm64")), oak);
         check(true, "is not accepted", cpus(1).withAccepted(Set.of(member("elm"))), oak);
-        check(true, "is distrusted", cpus(1).withDistrusted(Set.of(member("oak"))), oak);
+        check(true, "is avoided (by --avoid or for low trust)", cpus(1).withDistrusted(Set.of(member("oak"))), oak);
         check(true, "is shared for too few hours", cpus(1).withDuration(Duration.ofHours(13)), oak);
     }
 
@@ -74,7 +74,7 @@ class ExplanationTest {
         check(false, "is used by other workloads", cpus(2), state(NIGHTS, Offer.Status.AVAILABLE, Amounts.of(3, 0)));
         var refused = new WaitingRequest("r", member("u"), cpus(1), NOW, Set.of(member("oak")));
         assertEquals(
-                "Of 1 offer: 1 refused the request.",
+                "Of 1 offer: 1 is skipped after a refusal or a broken grant.",
                 Explanation.of(refused, List.of(offer("oak", NIGHTS)), NOW).text(_ -> "oak"));
     }
 

@@ -287,9 +287,12 @@ class MarketFaultTest {
     void a_provider_that_always_takes_its_capacity_back_is_passed_over() {
         MarketScenario.shared(s -> {
             String id = s.granted(100);
-            s.cheap().call(MarketNode::pause);
-            s.cheap().call(MarketNode::resume);
-            s.awaitGrant(0.2, id, s.dear());
+            for (SimulatedNode next : List.of(s.cheap(), s.dear())) {
+                s.cheap().call(MarketNode::pause);
+                s.cheap().call(MarketNode::resume);
+                s.run(0.2);
+                assertThat(s.user().isGrantedBy(id, next)).isTrue();
+            }
             assertThat(s.reports()).isEmpty();
         });
     }

@@ -108,6 +108,16 @@ class RefusalTest {
     }
 
     @Test
+    void a_job_that_fits_no_offer_is_refused_although_nobody_runs_its_kind() {
+        MarketScenario.shared(s -> {
+            s.run(2);
+            String id = s.user().request(SimulatedMarket.cpus(5, 5), Optional.of(new Job("sum", "")));
+            s.awaitState(0.1, id, RequestStatus.State.FAILED);
+            assertThat(s.user().status(id).reason()).contains("2 have too few CPUs", "jobs of the kind sum");
+        });
+    }
+
+    @Test
     void a_request_that_was_admitted_survives_a_broker_that_never_saw_its_offer() {
         MarketScenario.shared(s -> {
             s.broker().share(SimulatedMarket.offer(8, 1));
