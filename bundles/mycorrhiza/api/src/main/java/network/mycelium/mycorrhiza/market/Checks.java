@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Suggestions;
 
 /// The validation that offers and requests share. Collections are returned sorted, so that encodings are canonical.
 final class Checks {
@@ -82,8 +83,8 @@ final class Checks {
                 .toList();
         int index = names.indexOf(text.strip().toLowerCase(Locale.ROOT).replace('-', '_'));
         if (index < 0) {
-            throw new IllegalArgumentException(
-                    "Invalid %s \"%s\": expected one of %s.".formatted(what, text, String.join(", ", names)));
+            throw new IllegalArgumentException("Invalid %s \"%s\": expected one of %s.%s"
+                    .formatted(what, text, String.join(", ", names), Suggestions.didYouMean(text, names)));
         }
         return constants[index];
     }

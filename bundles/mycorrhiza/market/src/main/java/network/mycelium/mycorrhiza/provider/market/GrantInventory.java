@@ -36,10 +36,9 @@ final class GrantInventory implements MarketPorts.Inventory {
         Amounts total = amounts(Resources.Usage::total);
         total = total.withSlots(Math.min(wanted.slots(), Math.max(1, total.milliCpus() / 1000) * SLOTS_PER_CPU));
         if (!wanted.fitsIn(total)) {
-            throw new MarketException(
-                    ("Cannot share %s: this node can share only %s of that. `node resources` shows its"
-                                    + " capacity, and each CPU allows %s job slots.")
-                            .formatted(wanted, wanted.min(total), SLOTS_PER_CPU));
+            String slots = wanted.slots() > total.slots() ? " Each CPU allows " + SLOTS_PER_CPU + " job slots." : "";
+            throw new MarketException("Cannot share %s: this node %s. `node resources` shows its capacity.%s"
+                    .formatted(wanted, AmountTexts.lack(wanted, total), slots));
         }
     }
 

@@ -36,6 +36,10 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class OfferCommands extends MarketCommandGroup {
     private static final String OFFER = "member, shared:record, sharedText, free:record, freeText, price:number, hours,"
             + " zone, region, labels:record, speed:number, jobKinds:texts, state";
+    private static final String USAGE_UNITS = """
+
+            GAVE and USED add up the durations of grants, whatever their size, in seconds (s) or hours (h).
+            SHARE is the member's largest fraction of the recent use of any resource, from 0 to 1.""";
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile NodeMarket running;
@@ -150,6 +154,10 @@ public final class OfferCommands extends MarketCommandGroup {
         return offer.unavailable().isEmpty() ? "available" : offer.unavailable();
     }
 
+    private static Shown free(OfferStatus offer) {
+        return new Shown(AmountTexts.partOf(offer.free(), offer.terms().amounts()), offer.free());
+    }
+
     private Map<String, Object> row(OfferStatus offer) {
         OfferTerms terms = offer.terms();
         return fields(
@@ -158,7 +166,7 @@ public final class OfferCommands extends MarketCommandGroup {
                 "shared",
                 shown(terms.amounts()),
                 "free",
-                shown(offer.free()),
+                free(offer),
                 "price",
                 terms.price().value(),
                 "hours",
@@ -188,7 +196,7 @@ public final class OfferCommands extends MarketCommandGroup {
             table.row(
                     name(offer.provider()),
                     terms.amounts(),
-                    offer.free(),
+                    free(offer).text(),
                     terms.price(),
                     hours.isAlways() ? hours : hours + " " + hours.zone(),
                     rounded(offer.speed()),
@@ -229,7 +237,7 @@ public final class OfferCommands extends MarketCommandGroup {
             text.row(member, time(usage.gave()), time(usage.used()), String.format(Locale.ROOT, "%.2f", usage.share()));
             data.row(member, usage.gave().toMillis() / 1000.0, usage.used().toMillis() / 1000.0, usage.share());
         }
-        return new Shown(text.text(), data);
+        return new Shown(all.isEmpty() ? text.text() : text.text() + USAGE_UNITS, data);
     }
 
     static String time(Duration duration) {

@@ -1,8 +1,7 @@
 package network.mycelium.mycorrhiza.provider.market;
 
-import java.time.DateTimeException;
+import java.io.PrintStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,11 +16,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Job;
 import network.mycelium.mycorrhiza.market.MarketException;
-import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.mycorrhiza.market.Urgency;
@@ -30,7 +29,6 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
-import network.mycelium.node.command.Durations;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
@@ -136,48 +134,18 @@ public final class RequestCommands extends MarketCommandGroup {
                 : market.requests().stream().map(RequestStatus::id).toList();
     }
 
-    private ResourceRequest parse(Arguments a) {
-        if (a.has("--data-on") != a.has("--data-size")) {
-            throw new UsageException("The options --data-size and --data-on require each other.");
-        }
-        long data = a.has("--data-size") ? a.size("--data-size") : 0;
-        ResourceRequest request = ResourceRequest.of(amounts(a), a.duration("--for"))
-                .withUrgency(a.get("--urgency", Urgency.class))
-                .withMaxPrice(a.has("--max-price") ? Price.of(a.decimal("--max-price")) : Price.MAX)
-                .withLabels(a.pairs("--label"))
-                .withAccepted(members(a, "--accept"))
-                .withPreferred(members(a, "--prefer"))
-                .withDistrusted(members(a, "--avoid"))
-                .withRegion(a.option("--region", ""))
-                .withInput(data, members(a, "--data-on").stream().collect(Collectors.toMap(peer -> peer, _ -> data)))
-                .withCountsWatts(a.has("--low-power"));
-        return a.has("--deadline") ? request.withDeadline(deadline(a.text("--deadline"))) : request;
-    }
-
-    private Instant deadline(String text) {
-        try {
-            return text.contains(":")
-                    ? Instant.parse(text)
-                    : market().services.clock().instant().plus(Durations.parse(text, ChronoUnit.SECONDS));
-        } catch (DateTimeException | IllegalArgumentException e) {
-            throw new UsageException(
-                    "Invalid --deadline \"%s\": expected a delay such as 30m, or a time such as 2030-01-31T18:00:00Z."
-                            .formatted(text),
-                    e);
-        }
-    }
-
-    private Shown request(Arguments a) throws MarketException, InterruptedException {
+    private Shown request(Arguments a, PrintStream out) throws MarketException, InterruptedException {
         if (a.has("--input") && !a.has("--job")) {
             throw new UsageException("The option --input requires --job.");
         }
-        ResourceRequest request = parse(a);
+        ResourceRequest request = RequestOptions.parse(this, a);
         Optional<Job> job =
                 a.has("--job") ? Optional.of(new Job(a.text("--job"), a.option("--input", ""))) : Optional.empty();
         // An observer sees every end, whereas the market remembers only the latest requests that have ended.
         Map<String, RequestStatus> ended = new ConcurrentHashMap<>();
         var own = new AtomicReference<Predicate<String>>(_ -> true);
         List<RequestStatus> all = new ArrayList<>();
+        Optional<String> shortage;
         try (var _ = market().driver.events.observe(status -> {
             if (!status.state().isOpen() && own.get().test(status.id())) {
                 ended.put(status.id(), status);
@@ -185,7 +153,12 @@ public final class RequestCommands extends MarketCommandGroup {
         })) {
             List<String> ids = submit(request, job, a.number("--count"));
             own.set(Set.copyOf(ids)::contains);
-            awaitFirstResponse(ids.getFirst());
+            shortage = awaitFirstResponse(ids.getFirst())
+                    ? shortage(ids)
+                    : market().find(ids.getFirst()).map(status -> TerminalText.block(status.reason()));
+            if (a.has("--wait") && !a.has("--json")) {
+                shortage.ifPresent(reason -> out.println("Request %s waits. %s".formatted(ids.getFirst(), reason)));
+            }
             Predicate<RequestStatus> served = status ->
                     job.isPresent() ? !status.state().isOpen() : status.state() != RequestStatus.State.WAITING;
             for (String id : ids) {
@@ -199,9 +172,31 @@ public final class RequestCommands extends MarketCommandGroup {
                 throw new MarketException(all.size() == 1 ? sentence(status) : summary(all) + " " + sentence(status));
             }
         }
+        String note = shortage.filter(_ -> all.getFirst().state() == RequestStatus.State.WAITING)
+                .map(reason -> " " + reason)
+                .orElse("");
         return a.has("--count")
-                ? new Shown(summary(all), forPrograms(table(all)))
-                : new Shown(sentence(all.getFirst()), forPrograms(row(all.getFirst())));
+                ? new Shown(summary(all) + note, forPrograms(table(all)))
+                : new Shown(sentence(all.getFirst()) + note, forPrograms(row(all.getFirst())));
+    }
+
+    /// Cancels the new requests if they are refused.
+    private Optional<String> shortage(List<String> ids) throws MarketException {
+        try {
+            return Shortage.of(market(), ids.getFirst()).map(TerminalText::block);
+        } catch (MarketException e) {
+            withdraw(ids);
+            market().save();
+            throw e;
+        }
+    }
+
+    private void withdraw(List<String> ids) throws MarketException {
+        for (String id : ids) {
+            if (market().find(id).isPresent()) {
+                market().cancel(id);
+            }
+        }
     }
 
     /// Submits all requests or none.
@@ -217,18 +212,15 @@ public final class RequestCommands extends MarketCommandGroup {
                 ids.add(market().request(request, job).id());
             }
         } catch (MarketException | IllegalArgumentException e) {
-            for (String id : ids) {
-                if (market().find(id).isPresent()) {
-                    market().cancel(id);
-                }
-            }
+            withdraw(ids);
             throw e;
         }
         market().save();
         return ids;
     }
 
-    private void awaitFirstResponse(String id) throws InterruptedException {
+    /// @return false if the request has neither a place nor another state in time
+    private boolean awaitFirstResponse(String id) throws InterruptedException {
         Predicate<RequestStatus> responded =
                 status -> status.state() != RequestStatus.State.WAITING || status.place() > 0;
         for (long polls = FIRST_RESPONSE.dividedBy(PLACE_POLL); polls > 0; polls--) {
@@ -236,9 +228,10 @@ public final class RequestCommands extends MarketCommandGroup {
                     .await(id, responded, PLACE_POLL)
                     .map(responded::test)
                     .orElse(true)) {
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     private static String summary(List<RequestStatus> all) {
@@ -270,7 +263,7 @@ public final class RequestCommands extends MarketCommandGroup {
         return number + (digit == 1 ? "st" : digit == 2 ? "nd" : digit == 3 ? "rd" : "th");
     }
 
-    private RequestStatus named(String prefix) throws MarketException {
+    private RequestStatus named(String command, String prefix) throws MarketException {
         List<RequestStatus> found = market().requests().stream()
                 .filter(status -> prefix.length() >= SHORTEST_ID && status.id().startsWith(prefix))
                 .toList();
@@ -278,11 +271,32 @@ public final class RequestCommands extends MarketCommandGroup {
             throw new MarketException(
                     "%s requests start with %s. Give more of the ID.".formatted(found.size(), prefix));
         }
-        return found.stream().findFirst().orElseThrow(() -> NodeMarket.unknown(prefix));
+        return found.stream().findFirst().orElseThrow(() -> notOwn(command, prefix));
+    }
+
+    /// Names the member that has the request, if this node serves it or the broker has it in line.
+    private MarketException notOwn(String command, String prefix) {
+        MarketException unknown = NodeMarket.unknown(prefix);
+        if (prefix.length() < SHORTEST_ID) {
+            return unknown;
+        }
+        Map<String, PeerId> owners = new TreeMap<>();
+        market().grants().forEach(grant -> owners.put(grant.request(), grant.requester()));
+        try {
+            market().queries.view().queue().forEach(waiting -> owners.put(waiting.id(), waiting.requester()));
+        } catch (MarketException e) {
+            unknown.addSuppressed(e);
+        }
+        String advice = owners.entrySet().stream()
+                .filter(owner -> owner.getKey().startsWith(prefix))
+                .map(owner -> "Request %1$s belongs to %2$s. Run `market %3$s %1$s` on %2$s."
+                        .formatted(owner.getKey(), name(owner.getValue()), command))
+                .collect(Collectors.joining("\n"));
+        return advice.isEmpty() ? unknown : new MarketException(TerminalText.block(advice));
     }
 
     private Shown why(String id) throws MarketException {
-        RequestStatus status = named(id);
+        RequestStatus status = named("why", id);
         return new Shown(
                 status.state() == RequestStatus.State.WAITING ? TerminalText.block(status.reason()) : sentence(status),
                 forPrograms(row(status)));
@@ -294,7 +308,7 @@ public final class RequestCommands extends MarketCommandGroup {
         }
         List<RequestStatus> chosen = new ArrayList<>();
         for (String id : a.all("REQUEST")) {
-            chosen.add(named(id));
+            chosen.add(named("cancel", id));
         }
         if (a.has("--all")) {
             market().requests().stream()

@@ -13,7 +13,11 @@ import java.util.stream.IntStream;
 import network.mycelium.mycorrhiza.core.market.GrantEvent;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
+import network.mycelium.mycorrhiza.market.GrantExecutor;
+import network.mycelium.mycorrhiza.market.Job;
 import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.mycorrhiza.market.ResourceRequest;
+import network.mycelium.node.Fakes;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.schemas.Schema;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +71,7 @@ class MarketCommandsTest {
                 request --cpus 1 --job Big_Job         | Invalid job kind
                 request --cpus 1 --deadline 2001-01-01T00:00:00Z | has passed
                 request --cpus 1 --data-size 1G        | require each other
+                request --type memory_capasity         | Did you mean memory_capacity?
                 request --type gold                    | knowledge_base
                 request --type learned_patterns        | info fetch ID
                 share --type threat-intelligence       | info share FILE --type threat_intelligence
@@ -121,6 +126,64 @@ class MarketCommandsTest {
     }
 
     @Test
+    void a_job_of_a_kind_that_no_offer_runs_fails_as_a_command_and_waits_in_the_api() throws Exception {
+        oak.ok("share --slots 1");
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("oak"));
+        assertThat(oak.run("request --slots 1 --job nope --wait").err()).contains("kind nope", "none has one");
+        oak.market.addExecutor(Fakes.of(GrantExecutor.class, Map.of("kind", _ -> "note")));
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains("note"));
+        assertThat(oak.run("request --slots 1 --job nope --count 3").err()).contains("Did you mean note?");
+        assertThat(oak.market.status().activeRequests()).isZero();
+
+        var slot = ResourceRequest.of(Amounts.NONE.withSlots(1), Duration.ofHours(1));
+        String id = oak.market.request(slot, new Job("nope", "")).id();
+        await().until(() -> oak.market.find(id).orElseThrow().place() == 1);
+    }
+
+    @Test
+    void a_request_says_at_once_that_nobody_shares() {
+        assertThat(oak.ok("request --gpus 1")).endsWith("waits, 1st in line. No member shares capacity.\n");
+        assertThat(oak.ok("request --gpus 1 --count 2")).endsWith("waiting. No member shares capacity.\n");
+        assertThat(oak.run("request --gpus 1 --wait --deadline 2s").out()).contains("No member shares capacity.");
+    }
+
+    @Test
+    void a_request_of_another_member_names_that_member() {
+        TestMarkets.Node elm = markets.add("elm");
+        oak.ok("share --cpus 1");
+        await().untilAsserted(() -> assertThat(elm.ok("offers")).contains("oak"));
+        String granted = elm.request("--cpus 1 --wait");
+        String queued = elm.request("--cpus 1");
+        for (String id : List.of(granted, queued)) {
+            for (String command : List.of("why", "cancel")) {
+                assertThat(oak.run(command + " " + id.substring(0, 8)).err())
+                        .isEqualTo("Request %s belongs to elm. Run `market %s %s` on elm.", id, command, id);
+            }
+        }
+        assertThat(oak.run("why r-unknown").err()).contains("no request r-unknown");
+    }
+
+    @Test
+    void an_offer_shows_an_exhausted_resource() {
+        oak.ok("share --cpus 2 --memory 1G --slots 1");
+        oak.request("--cpus 2 --memory 512 --wait");
+        String free = "0 of 2 CPUs, 512 MiB of 1 GiB, 1 of 1 slot";
+        await().untilAsserted(() -> assertThat(oak.ok("offers")).contains(free));
+        assertThat(oak.ok("offers --json")).contains("\"freeText\":\"" + free, "\"free\":{\"cpus\":0");
+    }
+
+    @Test
+    void a_lack_names_only_the_resources_that_are_too_small() {
+        Amounts host = Amounts.of(4, 8192);
+        assertThat(AmountTexts.lack(Amounts.of(1, 0).withGpus(1), host)).isEqualTo("has no GPUs");
+        assertThat(AmountTexts.lack(Amounts.of(5, 1).withDiskBytes(1), host))
+                .isEqualTo("can share only 4 CPUs and has no disk space");
+        assertThat(oak.run("share --cpus 1 --gpus 2").err())
+                .isEqualTo("Cannot share 1 CPU, 2 GPUs: this node can share only 1 GPU."
+                        + " `node resources` shows its capacity.");
+    }
+
+    @Test
     void the_first_characters_of_an_id_name_a_request() {
         String id = oak.request("--type computational_power --cpus 1");
         assertThat(oak.run("cancel r-").err()).contains("no request r-");
@@ -168,6 +231,7 @@ class MarketCommandsTest {
                 .contains("\"total_transfers\":3", "\"provider\":\"oak\",\"requester\":\"elm\"", "\"missing_logs\":[]");
         assertThat(oak.ok("grants --all --limit 2")).contains("completed", "raise --limit");
         await().untilAsserted(() -> assertThat(elm.ok("usage")).contains("oak", "elm"));
+        assertThat(elm.ok("usage")).containsPattern("\\d s +\\d").contains("durations of grants", "from 0 to 1");
         assertThat(elm.ok("check-round")).contains("gives the same result");
         assertThat(oak.ok("check-round")).contains("gives the same result");
         assertThat(elm.run("check-round 99999").err()).contains("stores only the rounds");
