@@ -91,6 +91,11 @@ final class Inbox implements AutoCloseable {
         }
     }
 
+    /// The types that handlers have subscribed to by name.
+    Stream<String> types() {
+        return subscriptions.stream().flatMap(one -> one.types().stream());
+    }
+
     /// Why the last packet was not stored; empty if it was.
     String storeFailure() {
         return storeFailure;

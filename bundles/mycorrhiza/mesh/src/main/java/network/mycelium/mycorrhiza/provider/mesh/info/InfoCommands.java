@@ -9,9 +9,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.mycorrhiza.core.poll.Poll;
 import network.mycelium.mycorrhiza.mesh.Destination;
 import network.mycelium.mycorrhiza.mesh.Information;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
@@ -23,6 +26,7 @@ import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
+import network.mycelium.node.command.Suggestions;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.command.ValueType;
@@ -37,9 +41,16 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component
 public final class InfoCommands implements CommandGroup {
     private static final String TYPE = "The packet type, such as knowledge_discovery or threat_alert";
+    private static final List<String> SENT_TYPES = List.of(
+            Information.KNOWLEDGE_DISCOVERY,
+            Information.CONSCIOUSNESS_SYNC,
+            Information.RESOURCE_DISCOVERY,
+            Information.THREAT_ALERT,
+            Information.TOPOLOGY_UPDATE);
 
     private final NetworkIdentity identity;
     private final Envelopes envelopes;
+    private final Supplier<PacketService> services;
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -49,10 +60,17 @@ public final class InfoCommands implements CommandGroup {
     public InfoCommands(@Reference NetworkIdentity identity, @Reference Envelopes envelopes) {
         this.identity = identity;
         this.envelopes = envelopes;
+        this.services = () -> NetworkIdentity.needed(packets).service;
+    }
+
+    InfoCommands(NetworkIdentity identity, Envelopes envelopes, PacketService service) {
+        this.identity = identity;
+        this.envelopes = envelopes;
+        this.services = () -> service;
     }
 
     private InfoContext context() {
-        return new InfoContext(NetworkIdentity.needed(packets).service, identity, envelopes);
+        return new InfoContext(services.get(), identity, envelopes);
     }
 
     @Override
@@ -110,13 +128,7 @@ public final class InfoCommands implements CommandGroup {
         return switch (kind) {
             case "MEMBER", "--to" ->
                 identity.members().stream().map(Member::name).toList();
-            case "TYPE" ->
-                List.of(
-                        Information.KNOWLEDGE_DISCOVERY,
-                        Information.CONSCIOUSNESS_SYNC,
-                        Information.RESOURCE_DISCOVERY,
-                        Information.THREAT_ALERT,
-                        Information.TOPOLOGY_UPDATE);
+            case "TYPE" -> SENT_TYPES;
             default -> List.of();
         };
     }
@@ -130,7 +142,24 @@ public final class InfoCommands implements CommandGroup {
     private Shown send(Arguments a, PrintStream out, String payload) throws InterruptedException, CommandException {
         InfoContext context = context();
         Information information = SendOptions.apply(a, Information.of(a.text("TYPE"), payload.strip()), identity);
-        return SendOptions.result(context, context.service().send(information), information, a, out, Map.of());
+        String hint = typeHint(context.service(), information.type());
+        return SendOptions.result(context, context.service().send(information), information, a, out, Map.of(), hint);
+    }
+
+    /// An unknown type is no error, because a bundle on another node may handle it.
+    ///
+    /// @return empty if this node knows the type
+    private static String typeHint(PacketService service, String type) {
+        List<String> known = Stream.concat(service.inbox.types(), Stream.of(Information.RESOURCE_OFFER, Poll.TYPE))
+                .toList();
+        if (known.contains(type)) {
+            return "";
+        }
+        String nearest = Suggestions.didYouMean(type, known);
+        return "This node does not know the type %s.%s"
+                .formatted(
+                        TerminalText.line(type),
+                        nearest.isEmpty() ? " The built-in types are " + String.join(", ", SENT_TYPES) + "." : nearest);
     }
 
     private Shown follow(Arguments a) {
@@ -168,7 +197,8 @@ public final class InfoCommands implements CommandGroup {
         InfoContext context = context();
         int limit = a.number("--limit");
         Table table = Table.of("id", "time", "type", "sender", "to", "priority", "bytes", "problem");
-        for (StoredPacket stored : context.service().store.newest(a.option("--type", ""), limit + 1)) {
+        String type = a.option("--type", "");
+        for (StoredPacket stored : context.service().store.newest(type, limit + 1)) {
             Information information = stored.signed().information();
             table.row(
                     stored.signed().id(),
@@ -180,7 +210,8 @@ public final class InfoCommands implements CommandGroup {
                     information.payload().getBytes(StandardCharsets.UTF_8).length,
                     stored.problem());
         }
-        return InfoContext.page(table, limit);
+        String hint = type.isEmpty() || !table.rows().isEmpty() ? "" : typeHint(context.service(), type);
+        return hint.isEmpty() ? InfoContext.page(table, limit) : new Shown(table.text() + "\n" + hint, table);
     }
 
     private static String receivers(InfoContext context, Destination destination) {

@@ -14,6 +14,9 @@ import network.mycelium.node.command.ValueType;
 
 /// What the `info` commands work on.
 record InfoContext(PacketService service, NetworkIdentity identity, Envelopes envelopes) {
+    /// The digits of a packet's ID in a suggested command.
+    static final int SHORT_ID = 8;
+
     String name(PeerId peer) {
         return identity.member(peer).map(Member::name).orElse(peer.toString());
     }

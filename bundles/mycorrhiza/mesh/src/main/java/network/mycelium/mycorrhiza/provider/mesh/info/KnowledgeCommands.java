@@ -108,7 +108,9 @@ final class KnowledgeCommands {
         Information information = announcement.apply(cid);
         String id = service.send(information);
         service.store.markPinned(id);
-        return SendOptions.result(context, id, information, a, out, Map.of("cid", cid));
+        String next = "The record's ID is %s.\nA receiver downloads the content with `info fetch %s`."
+                .formatted(id, id.substring(0, InfoContext.SHORT_ID));
+        return SendOptions.result(context, id, information, a, out, Map.of("cid", cid), next);
     }
 
     private static KnowledgeRecord record(PacketService service, String id) {

@@ -127,7 +127,10 @@ final class PollCommands {
                 a.get("--concerns", VoterRole.class),
                 voters(context));
         Information information = poll.toInformation();
-        return SendOptions.result(context, context.service().send(information), information, a, out, Map.of());
+        String id = context.service().send(information);
+        String next = "The poll's ID is %2$s.\nVote with `info vote %1$s ANSWER`, and count with `info tally %1$s`."
+                .formatted(id.substring(0, InfoContext.SHORT_ID), id);
+        return SendOptions.result(context, id, information, a, out, Map.of(), next);
     }
 
     private Shown vote(Arguments a, PrintStream out) throws InterruptedException, CommandException {
@@ -136,7 +139,7 @@ final class PollCommands {
         Vote vote = service.polls.vote(service.store.require(a.text("POLL")), a.text("ANSWER"));
         Information information = vote.toInformation();
         return SendOptions.result(
-                context, service.send(information), information, a, out, Map.of("layer", vote.layer()));
+                context, service.send(information), information, a, out, Map.of("layer", vote.layer()), "");
     }
 
     private static Tally count(PacketService service, StoredPacket opened) {

@@ -95,9 +95,16 @@ final class SendOptions {
     /// Describes a sent packet, after its acknowledgements if it has any.
     ///
     /// @param more further fields of the result
+    /// @param note a last line for people, or empty
     /// @throws CommandException if a member was not reached; the result is printed before
     static Shown result(
-            InfoContext context, String id, Information sent, Arguments a, PrintStream out, Map<String, ?> more)
+            InfoContext context,
+            String id,
+            Information sent,
+            Arguments a,
+            PrintStream out,
+            Map<String, ?> more,
+            String note)
             throws InterruptedException, CommandException {
         DeliveryReport report = context.service().awaitDelivery(id);
         Map<String, Object> data = new LinkedHashMap<>();
@@ -108,18 +115,19 @@ final class SendOptions {
         data.put("retries", report.retries());
         data.putAll(more);
         String head = "Sent %s.".formatted(id);
+        String tail = note.isEmpty() ? "" : "\n" + note;
         if (!sent.acknowledged()) {
             boolean unheard = sent.destination() instanceof Destination.Interest interest
                     && context.service().view.graph().map().nodes().stream().noneMatch(interest::matches);
-            return new Shown(unheard ? head + " No member has this interest." : head, data);
+            return new Shown(head + (unheard ? " No member has this interest." : "") + tail, data);
         }
         int delivered = report.delivered().size();
         int expected = delivered + report.unreached().size();
         String counts = "Delivered to %d of %d".formatted(delivered, expected);
         if (report.complete() || (expected == 0 && sent.destination() instanceof Destination.All)) {
-            return new Shown("%s\n%s.".formatted(head, counts), data);
+            return new Shown("%s\n%s.%s".formatted(head, counts, tail), data);
         }
-        out.println(a.has("--json") ? Json.write(data) : head);
+        out.println(a.has("--json") ? Json.write(data) : head + tail);
         throw new CommandException(
                 1,
                 expected == 0
