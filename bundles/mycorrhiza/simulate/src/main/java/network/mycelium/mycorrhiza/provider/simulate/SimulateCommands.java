@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.mycorrhiza.core.graph.Attachment;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
@@ -44,6 +46,10 @@ import org.osgi.service.metatype.annotations.Designate;
 @Designate(ocd = SimulateConfig.class)
 public final class SimulateCommands implements CommandGroup, HealthCheck, MetricSource {
     static final String PID = "network.mycelium.simulate";
+
+    private static final Pattern OTHER_FORMAT = Pattern.compile(
+            "\\.(a?png|jpe?g|jxl|gif|webp|avif|hei[cf]|bmp|tiff?|ico|p[bgnp]m|pdf|e?ps|[ew]mf|svgz)$",
+            Pattern.CASE_INSENSITIVE);
 
     private final Metrics metrics = new Metrics();
     private final SimulationRunner runner = new SimulationRunner(metrics);
@@ -166,11 +172,13 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
             throw new UsageException("Invalid --plot \"%s\": expected the name of a file.".formatted(name));
         }
         Path file = a.file("--plot");
+        requireNoOtherFormat(file);
         if (Files.exists(file)) {
             if (!Files.isRegularFile(file)) {
                 throw new UsageException("Invalid --plot %s: it is not a regular file.".formatted(file));
             }
             file = file.toRealPath();
+            requireNoOtherFormat(file);
         }
         Path directory = file.getParent();
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
@@ -178,6 +186,14 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
                     "Invalid --plot %s: %s is not a directory that the node can write to.".formatted(file, directory));
         }
         return file;
+    }
+
+    private static void requireNoOtherFormat(Path file) {
+        Matcher suffix = OTHER_FORMAT.matcher(file.toString());
+        if (suffix.find()) {
+            throw new UsageException("Invalid --plot %s: charts are written only as SVG. Use .svg instead of %s."
+                    .formatted(file, suffix.group()));
+        }
     }
 
     private Table list() {

@@ -95,4 +95,19 @@ class SimulateCommandsTest {
         assertThat(run("list --json").out()).isEqualToIgnoringWhitespace("[]");
         assertThat(run("stop").out()).contains("No simulation");
     }
+
+    @Test
+    void a_plot_is_not_written_under_the_suffix_of_another_image_format() {
+        for (String name : List.of("x.png", "x.JPG", "x.svg.pdf", "x.svgz")) {
+            for (String kind : List.of("growth", "stress")) {
+                Answer answer = run(kind + " --plot", temp.resolve(name).toString());
+                assertThat(answer.exit()).isEqualTo(UsageException.EXIT);
+                assertThat(answer.err()).contains(name, "only as SVG");
+            }
+        }
+        assertThat(temp).isEmptyDirectory();
+        assertThat(run("growth --steps 1 --plot", temp.resolve("png").toString())
+                        .exit())
+                .isZero();
+    }
 }
