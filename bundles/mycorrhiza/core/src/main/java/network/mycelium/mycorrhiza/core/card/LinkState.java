@@ -67,8 +67,8 @@ final class LinkState {
             return;
         }
         double kept = StrictMath.pow(1 - DECAY, seconds);
-        rateIn = Math.min(bandwidth, Math.max(rateIn * kept, added(counted.in(), traffic.in()) / seconds));
-        rateOut = Math.min(bandwidth, Math.max(rateOut * kept, added(counted.out(), traffic.out()) / seconds));
+        rateIn = Math.min((double) bandwidth, Math.max(rateIn * kept, added(counted.in(), traffic.in()) / seconds));
+        rateOut = Math.min((double) bandwidth, Math.max(rateOut * kept, added(counted.out(), traffic.out()) / seconds));
         delivery = 1 - (1 - delivery) * kept;
         counted = traffic;
         countedAt = now;

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Yen's k shortest loopless paths to one target. One search from the target gives each node's distance to it. Those
@@ -69,7 +70,7 @@ final class ShortestPaths {
     }
 
     /// Adds the shortest path that follows `path` up to the index `spur`, and then none of the found ones.
-    private void deviate(int[] path, int spur, List<int[]> found, TreeSet<Candidate> candidates) {
+    private void deviate(int[] path, int spur, List<int[]> found, Set<Candidate> candidates) {
         var root = new BitSet();
         long micros = 0;
         for (int i = 0; i < spur; i++) {

@@ -98,7 +98,7 @@ final class GrowthSimulation {
         long[] cpus = new long[mesh.size()];
         long requested = 0;
         for (int node = 0; node < mesh.size(); node++) {
-            cpus[node] = 1 + random.nextInt(MAX_CPUS);
+            cpus[node] = 1L + random.nextInt(MAX_CPUS);
             Amounts amounts = Amounts.of((double) cpus[node], cpus[node] * MIB_PER_CPU);
             if (node % 2 == 0) {
                 Price price = Price.of(1 + random.nextInt(200) / 100.0);
