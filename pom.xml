@@ -87,6 +87,10 @@
     <module>bundles/mycorrhiza/market</module>
     <module>bundles/mycorrhiza/mesh</module>
     <module>bundles/mycorrhiza/simulate</module>
+    <module>bundles/capsules/api</module>
+    <module>bundles/capsules/core</module>
+    <module>bundles/capsules/provider</module>
+    <module>bundles/capsules/wasm</module>
     <module>bundles/greeter/api</module>
     <module>bundles/greeter/provider</module>
     <module>itests/kit</module>
@@ -150,6 +154,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><version>${project.version}</version></dependency>

@@ -71,6 +71,9 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>market</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>mesh</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulate</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>jobs</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>wasm</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

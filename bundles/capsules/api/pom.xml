@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>network.mycelium</groupId><artifactId>mycelium</artifactId><version>0.1.0</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>capsules.api</artifactId>
+  <name>Mycelium :: capsules :: api</name>
+  <description>Signed records, their lineage, and jobs.</description>
+  <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></dependency>
+  </dependencies>
+</project>

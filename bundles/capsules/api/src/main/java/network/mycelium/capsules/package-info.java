@@ -1,0 +1,7 @@
+/// Signed, immutable records, and the links between them.
+@Export
+@Version("1.0.0")
+package network.mycelium.capsules;
+
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;

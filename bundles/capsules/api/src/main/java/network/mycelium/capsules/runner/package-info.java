@@ -1,0 +1,7 @@
+/// The services that run each kind of program.
+@Export
+@Version("1.0.0")
+package network.mycelium.capsules.runner;
+
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;

@@ -1,0 +1,2 @@
+/// The algorithms of capsules and jobs.
+package network.mycelium.capsules.core;

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>network.mycelium</groupId><artifactId>mycelium</artifactId><version>0.1.0</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>jobs</artifactId>
+  <name>Mycelium :: capsules :: provider</name>
+  <description>Runs jobs on the network, and records the lineage of their results. A component.</description>
+  <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>trust.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
+    <!-- Embedded. -->
+    <dependency><groupId>network.mycelium</groupId><artifactId>capsules.core</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

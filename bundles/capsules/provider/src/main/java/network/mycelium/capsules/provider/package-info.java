@@ -1,0 +1,2 @@
+/// The component `jobs`.
+package network.mycelium.capsules.provider;

@@ -1,0 +1,2 @@
+/// The component `wasm`.
+package network.mycelium.capsules.wasm;
