@@ -1,0 +1,36 @@
+package network.mycelium.capsules.runner;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import org.osgi.annotation.versioning.ConsumerType;
+
+/// Runs one kind of program in isolation. A bundle registers it as a service with the property [#KIND]. The caller
+/// reserves the capacity that a request's limits name. Thread-safe: each call blocks its own thread.
+@ConsumerType
+public interface JobRunner {
+    /// The service property whose value is [#kind()].
+    String KIND = "mycelium.job.kind";
+
+    /// The [Program#kind()] that this runner accepts.
+    String kind();
+
+    /// Whether equal requests give the same exit code, output, files and fuel on every node. [RunResult#reproducible()]
+    /// names the exceptions.
+    boolean reproducible();
+
+    /// Checks a program without running it.
+    ///
+    /// @return the program in a form that cannot change: an image with its digest, or the same module
+    /// @throws ProgramException if no node could run the program
+    /// @throws IOException if this node could not check it
+    Program check(Program program) throws ProgramException, IOException, InterruptedException;
+
+    /// Runs a program until it ends or reaches a limit. The program has no network and an empty standard input. The
+    /// runner writes the program's output to the two streams as it appears, and closes neither.
+    ///
+    /// @throws ProgramException if no node could run the request
+    /// @throws IOException if this node or a stream failed; another attempt may succeed
+    /// @throws InterruptedException if the thread was interrupted; the program has then been stopped
+    RunResult run(RunRequest request, OutputStream standardOutput, OutputStream standardError)
+            throws ProgramException, IOException, InterruptedException;
+}
