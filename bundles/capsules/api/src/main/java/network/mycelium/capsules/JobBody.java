@@ -1,0 +1,69 @@
+package network.mycelium.capsules;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.libp2p.multiformats.Cid;
+
+/// A request to run an action, signed by its submitter. The CID of its capsule is the job's id.
+///
+/// @param action what each task runs, without the inputs that `each` and `dependencies` add
+/// @param each a directory. The job has one task for each entry, which it receives as the input [#ITEM]
+/// @param dependencies jobs whose outputs become inputs, by input name. They are parents of the capsule
+/// @param verify how many members run each task; at least 1
+/// @param deadline rounded down to milliseconds
+/// @param nonce distinguishes equal jobs
+/// @param name the program's name for display, such as `count.wasm`
+/// @param inputNames the names of inputs for display, such as `books/`, by input name
+public record JobBody(
+        Action action,
+        Optional<Cid> each,
+        Map<String, Cid> dependencies,
+        int verify,
+        int priority,
+        Optional<Instant> deadline,
+        long nonce,
+        String name,
+        Map<String, String> inputNames)
+        implements CapsuleBody {
+    /// The name of the input that `each` adds.
+    public static final String ITEM = "item";
+
+    /// @throws IllegalArgumentException if a value is out of range, or two inputs have one name
+    public JobBody {
+        Checks.range("number of runners", verify, 1, 255);
+        Checks.length("job name", name, 0, 1024);
+        deadline = deadline.map(time -> time.truncatedTo(ChronoUnit.MILLIS));
+        dependencies = Checks.sorted(dependencies);
+        inputNames = Checks.sorted(inputNames);
+        for (String input : dependencies.keySet()) {
+            Checks.inputName(input);
+            if (action.inputs().containsKey(input)) {
+                throw new IllegalArgumentException("Two inputs have the name \"%s\"".formatted(input));
+            }
+        }
+        if (each.isPresent() && (action.inputs().containsKey(ITEM) || dependencies.containsKey(ITEM))) {
+            throw new IllegalArgumentException("The input name \"item\" is reserved in a job with many tasks");
+        }
+    }
+
+    @Override
+    public String kind() {
+        return "job";
+    }
+
+    /// Whether a task of this job can have this action: the job's own, with exactly the inputs that the job leaves
+    /// open.
+    public boolean permits(Action task) {
+        Action expected = action;
+        for (var input : task.inputs().entrySet()) {
+            if (dependencies.containsKey(input.getKey())
+                    || (each.isPresent() && input.getKey().equals(ITEM))) {
+                expected = expected.withInput(input.getKey(), input.getValue());
+            }
+        }
+        int open = dependencies.size() + (each.isPresent() ? 1 : 0);
+        return expected.equals(task) && task.inputs().size() == action.inputs().size() + open;
+    }
+}
