@@ -11,8 +11,9 @@ import java.util.TreeMap;
 ///
 /// @param arguments for Wasm, those after the program's name; for an image, what replaces its command, if not empty
 /// @param environment variables by name
-/// @param inputs files or folders that the program reads as `/in/NAME`. They stay unchanged during the run.
-/// @param output the folder that receives the files and folders of `/out`, and never a link or a device. It is absent
+/// @param inputs files or directories that the program reads as `/in/NAME`. They stay unchanged during the run.
+/// @param output the directory that receives the files and directories of `/out`, and never a link or a device. It is
+/// absent
 ///     or empty. The runner may leave it absent if `/out` stays empty. The caller deletes it, also after a failure.
 /// @param seed determines the random bytes of a reproducible program
 /// @param reuseKey requests with the same key may share a process. Equal keys promise the same program and the same
