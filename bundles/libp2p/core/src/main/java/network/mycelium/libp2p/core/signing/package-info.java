@@ -1,0 +1,2 @@
+/// The byte strings that COSE and DSSE sign.
+package network.mycelium.libp2p.core.signing;
