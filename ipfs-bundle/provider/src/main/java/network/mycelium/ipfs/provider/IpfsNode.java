@@ -4,18 +4,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.ipfs.ContentHolder;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.ipfs.content.AddOptions;
 import network.mycelium.ipfs.content.Content;
 import network.mycelium.ipfs.content.ContentPath;
+import network.mycelium.ipfs.content.Item;
 import network.mycelium.ipfs.content.NameResolver;
 import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.content.Reading;
+import network.mycelium.ipfs.content.Stat;
+import network.mycelium.ipfs.core.unixfs.UnixFs;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.ContentRouting;
@@ -215,6 +221,58 @@ public final class IpfsNode implements ContentStore {
         } catch (StorageException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public ContentHolder holder(String name) {
+        return new HeldContent(name, this, announcer::pinned);
+    }
+
+    @Override
+    public List<String> holders(String prefix) throws IOException {
+        return HeldContent.names(store.pins(), prefix);
+    }
+
+    @Override
+    public byte[] block(Cid cid) throws IOException {
+        try (Reading reading = content.read(patience)) {
+            return reading.blocks().get(cid).data().clone();
+        }
+    }
+
+    @Override
+    public Entry stat(String path) throws IOException {
+        try (Reading reading = content.read(patience)) {
+            return entry(path.substring(path.lastIndexOf('/') + 1), reading.stat(reading.find(parsed(path))));
+        }
+    }
+
+    @Override
+    public List<Entry> list(String path) throws IOException {
+        try (Reading reading = content.read(patience)) {
+            List<Item> items = reading.list(reading.find(parsed(path)));
+            reading.blocks().expect(items.stream().map(Item::cid).toList());
+            List<Entry> entries = new ArrayList<>();
+            for (Item item : items) {
+                entries.add(entry(item.name(), reading.stat(item.cid())));
+            }
+            entries.sort(Comparator.comparing(Entry::name));
+            return entries;
+        }
+    }
+
+    private static Entry entry(String name, Stat stat) {
+        if (stat.isDirectory()) {
+            return new Entry(name, stat.cid(), Entry.Type.DIRECTORY, stat.cumulative());
+        }
+        Entry.Type type = stat.type() == UnixFs.Type.SYMLINK ? Entry.Type.SYMLINK : Entry.Type.FILE;
+        return new Entry(name, stat.cid(), type, stat.size());
+    }
+
+    @Override
+    public Cid cidOf(Path path) throws IOException {
+        return content.add(path.toRealPath(), HeldContent.OPTIONS.withOnlyHash(true))
+                .cid();
     }
 
     @Deactivate

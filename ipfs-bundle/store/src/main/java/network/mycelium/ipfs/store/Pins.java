@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
@@ -75,6 +77,23 @@ public final class Pins {
         List<Cid> roots = new ArrayList<>();
         references.forEachPin(pin -> !pin.name().equals(INTERNAL + owner) || roots.add(pin.root()));
         return roots;
+    }
+
+    /// The owners with this prefix that have internal pins, in order.
+    public SortedSet<String> internalOwners(String prefix) {
+        SortedSet<String> owners = new TreeSet<>();
+        references.forEachPin(pin -> {
+            if (pin.name().startsWith(INTERNAL + prefix)) {
+                owners.add(pin.name().substring(INTERNAL.length()));
+            }
+            return true;
+        });
+        return owners;
+    }
+
+    /// Whether the root has an internal pin.
+    public boolean hasInternal(Cid root) {
+        return references.pin(root).filter(Pins::isInternal).isPresent();
     }
 
     /// Removes an internal pin, if the root has one.

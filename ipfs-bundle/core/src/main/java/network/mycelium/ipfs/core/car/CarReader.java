@@ -91,17 +91,24 @@ public final class CarReader {
     /// @return empty at the end
     /// @throws IllegalArgumentException if it is damaged: a block is cut off, too long, or not what its name says
     public Optional<Block> next() throws IOException {
+        Optional<Block> block = nextUnverified();
+        if (block.isPresent() && !block.get().isGenuine()) {
+            throw new IllegalArgumentException(
+                    "The block %s does not match its CID".formatted(block.get().cid()));
+        }
+        return block;
+    }
+
+    /// As [#next], for a caller that checks the hash itself and so needs no hash library.
+    public Optional<Block> nextUnverified() throws IOException {
         Optional<byte[]> section = section(Block.MAX + MAX_CID);
         if (section.isEmpty()) {
             return Optional.empty();
         }
         byte[] bytes = section.get();
         int name = nameLength(bytes);
-        var block = new Block(Cid.parse(Arrays.copyOf(bytes, name)), Arrays.copyOfRange(bytes, name, bytes.length));
-        if (!block.isGenuine()) {
-            throw new IllegalArgumentException("The block %s does not match its CID".formatted(block.cid()));
-        }
-        return Optional.of(block);
+        return Optional.of(
+                new Block(Cid.parse(Arrays.copyOf(bytes, name)), Arrays.copyOfRange(bytes, name, bytes.length)));
     }
 
     private static int nameLength(byte[] section) {

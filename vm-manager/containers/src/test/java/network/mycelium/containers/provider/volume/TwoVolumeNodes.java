@@ -19,6 +19,7 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.ipfs.ContentCopies;
 import network.mycelium.ipfs.ContentCopies.Whereabouts;
+import network.mycelium.ipfs.ContentHolder;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -50,6 +51,36 @@ abstract class TwoVolumeNodes {
         volatile int added;
         volatile boolean up = true;
         volatile boolean full;
+
+        @Override
+        public ContentHolder holder(String name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<String> holders(String prefix) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public byte[] block(Cid cid) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Entry stat(String path) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Entry> list(String path) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Cid cidOf(Path path) {
+            throw new UnsupportedOperationException();
+        }
 
         @Override
         public synchronized Cid add(InputStream content) throws IOException {
