@@ -17,6 +17,8 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -23,7 +23,7 @@ public interface Envelopes {
 
     /// Signs the `Sig_structure` of a COSE_Sign1 message without external data (RFC 9052, section 4.4).
     ///
-    /// This service never signs raw bytes. Each structure has its own prefix, so no signature is valid in another one.
+    /// This service never signs raw bytes. Each structure has its own prefix, so its signature fits no other.
     ///
     /// @param protectedHeaders the encoded map, which names the algorithm EdDSA
     /// @return the Ed25519 signature; [#self] contains the key that verifies it

@@ -1,0 +1,2 @@
+/// The `.seigr` archive, and its offline verification.
+package network.mycelium.capsules.core.archive;
