@@ -1,0 +1,33 @@
+package network.mycelium.capsules.wasm.wire;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/// How a [Task] ended.
+///
+/// @param exitCode for [Cause#EXIT]
+/// @param trap the engine's message for [Cause#TRAP]
+/// @param cpuNanos of the whole process since the end of its previous task
+public record Ending(Cause cause, int exitCode, String trap, long fuel, long memoryBytes, long cpuNanos) {
+    /// Writes the ending.
+    public void write(DataOutputStream out) throws IOException {
+        Frames.writeText(out, cause.name());
+        out.writeByte(exitCode);
+        Frames.writeText(out, trap);
+        out.writeLong(fuel);
+        out.writeLong(memoryBytes);
+        out.writeLong(cpuNanos);
+    }
+
+    /// Reads what [#write] wrote.
+    public static Ending read(DataInputStream in) throws IOException {
+        return new Ending(
+                Cause.valueOf(Frames.readText(in)),
+                in.readUnsignedByte(),
+                Frames.readText(in),
+                in.readLong(),
+                in.readLong(),
+                in.readLong());
+    }
+}
