@@ -3,6 +3,7 @@ package network.mycelium.identity;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,28 @@ public interface NetworkIdentity {
     ///
     /// @throws IdentityException INVALID if it proves nothing
     Proven verify(byte[] proof) throws IdentityException;
+
+    /// Proves who these peers are, to anybody who knows the genesis document. Unlike [Statements#prove], it covers
+    /// operators without a certificate and rotated keys. It includes revocations, and omits unknown peers.
+    ///
+    /// @since 3.10
+    default byte[] proveMembers(Collection<PeerId> peers) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot prove membership.");
+    }
+
+    /// The members that a proof shows: the operators, and the peers that it was created for.
+    ///
+    /// @param members revoked and expired ones too. A proof cannot show that no revocation exists
+    /// @since 3.10
+    record ProvenMembers(Network network, List<Member> members) {}
+
+    /// Checks what [#proveMembers] created, on a node that need not belong to any network.
+    ///
+    /// @throws IdentityException INVALID if it is malformed or forged
+    /// @since 3.10
+    default ProvenMembers verifyMembers(byte[] proof) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot verify membership.");
+    }
 
     /// The genesis document of this node's network: keep it with the recovery codes.
     byte[] genesis() throws IdentityException;

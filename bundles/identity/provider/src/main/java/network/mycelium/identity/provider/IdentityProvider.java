@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.membership.NewNetwork;
+import network.mycelium.identity.provider.statements.MemberProofs;
 import network.mycelium.identity.provider.statements.StatementProof;
 import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.identity.provider.view.MemberView;
@@ -165,6 +167,16 @@ public final class IdentityProvider implements NetworkIdentity {
                 StatementProof.parse(proof).check(new NodeSigner(node.envelopes()).check(), node.clock());
         return new Proven(
                 CharterView.network(checked.genesis()), checked.charter(), MemberView.statement(checked.held()));
+    }
+
+    @Override
+    public byte[] proveMembers(Collection<PeerId> peers) throws IdentityException {
+        return membership().documents().store(store -> MemberProofs.prove(store, peers));
+    }
+
+    @Override
+    public ProvenMembers verifyMembers(byte[] proof) throws IdentityException {
+        return MemberProofs.verify(proof, new NodeSigner(node.envelopes()).check(), node.clock());
     }
 
     @Override

@@ -26,13 +26,26 @@ public record StatementProof(byte[] genesis, Register register, List<byte[]> ite
     /// Empty if nothing holds about that.
     static Optional<StatementProof> of(DocumentStore store, Register register) {
         return store.holding().holds(register).map(held -> {
-            List<byte[]> items = new ArrayList<>();
-            // The first charter is in the genesis document.
-            store.path().stream().skip(1).forEach(charter -> items.add(item(store, charter)));
-            held.roots().forEach(root -> items.add(item(store, root)));
-            items.add(item(store, held.document().hash()));
+            List<byte[]> items = new ArrayList<>(charters(store));
+            items.addAll(items(store, held));
             return new StatementProof(store.genesis().bytes(), register, items);
         });
+    }
+
+    /// The first charter is in the genesis document.
+    static List<byte[]> charters(DocumentStore store) {
+        return store.path().stream()
+                .skip(1)
+                .map(charter -> item(store, charter))
+                .toList();
+    }
+
+    /// A statement, after the lists that name it.
+    static List<byte[]> items(DocumentStore store, Held held) {
+        List<byte[]> items = new ArrayList<>();
+        held.roots().forEach(root -> items.add(item(store, root)));
+        items.add(item(store, held.document().hash()));
+        return items;
     }
 
     private static byte[] item(DocumentStore store, network.mycelium.identity.core.wire.Hash document) {
@@ -78,6 +91,16 @@ public record StatementProof(byte[] genesis, Register register, List<byte[]> ite
 
     /// @throws IdentityException INVALID if the statement does not hold by what is in here
     public Checked check(SignatureCheck signatures, InstantSource clock) throws IdentityException {
+        DocumentStore store = load(signatures, clock);
+        Held held = store.holding()
+                .holds(register)
+                .orElseThrow(() -> new IdentityException(
+                        Kind.INVALID,
+                        "The proof does not show that %s is in effect: signatures are missing.".formatted(register)));
+        return new Checked(store.genesis(), store.holding().charter().version(), held);
+    }
+
+    DocumentStore load(SignatureCheck signatures, InstantSource clock) throws IdentityException {
         Document<Genesis> network;
         try {
             network = Document.genesis(genesis);
@@ -86,11 +109,6 @@ public record StatementProof(byte[] genesis, Register register, List<byte[]> ite
         }
         var store = new DocumentStore(network, signatures);
         ThrottledIntake.take(store, items, "a proof", clock);
-        Held held = store.holding()
-                .holds(register)
-                .orElseThrow(() -> new IdentityException(
-                        Kind.INVALID,
-                        "The proof does not show that %s is in effect: signatures are missing.".formatted(register)));
-        return new Checked(network, store.holding().charter().version(), held);
+        return store;
     }
 }
