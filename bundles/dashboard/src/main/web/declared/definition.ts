@@ -6,7 +6,7 @@ export interface SectionDefinition {
   actions?: ActionDefinition[];
 }
 
-export type Part = FactsPart | TablePart | UsagePart | LogPart | GraphPart;
+export type Part = FactsPart | TablePart | UsagePart | LogPart | GraphPart | DagPart;
 export interface FactsPart { show: 'facts'; source: SourceDefinition; fields: Field[] }
 export interface TablePart {
   show: 'table'; source: SourceDefinition; fields: Field[]; title?: string; empty?: string; limit?: number;
@@ -17,6 +17,10 @@ export interface UsagePart {
 }
 export interface LogPart { show: 'log'; command: string[]; options?: Record<string, string> }
 export interface GraphPart { show: 'graph'; source: SourceDefinition; name: string; links: string; group?: string }
+export interface DagPart {
+  show: 'dag'; source: SourceDefinition; id: string; parents: string; label: string; detail?: string; link?: string;
+  warn?: Test; limit?: number; empty?: string;
+}
 
 export interface SourceDefinition {
   command?: string[]; status?: string; seconds?: number; optional?: boolean;
@@ -97,6 +101,8 @@ const PARTS: Record<string, Check> = {
   usage: object({ show: text, source, name: text, cpu: text, memory: text }, { limit: text, empty: text }),
   log: object({ show: text, command }, { options }),
   graph: object({ show: text, source, name: text, links: text }, { group: text }),
+  dag: object({ show: text, source, id: text, parents: text, label: text },
+    { detail: text, link: name, warn: test, limit: positive, empty: text }),
 };
 const part: Check = (value, at) => {
   const show = isObject(value) ? value.show : undefined;

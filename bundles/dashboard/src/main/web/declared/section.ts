@@ -5,13 +5,15 @@ import type { Notice } from '../model/notices.ts';
 import { Series } from '../model/usage.ts';
 import { usageCharts } from '../view/chart.ts';
 import { h } from '../view/dom.ts';
+import { download, picture } from '../view/download.ts';
 import { logView } from '../view/log.ts';
 import type { Section } from '../view/panel.ts';
 import { button, facts, panel } from '../view/panel.ts';
 import type { Column } from '../view/table.ts';
 import { Table } from '../view/table.ts';
 import { action } from './actions.ts';
-import type { ActionDefinition, FactsPart, Part, SectionDefinition, SourceDefinition, TablePart, UsagePart }
+import { drawDag } from './dag.ts';
+import type { ActionDefinition, DagPart, FactsPart, Part, SectionDefinition, SourceDefinition, TablePart, UsagePart }
   from './definition.ts';
 import { column, shown } from './fields.ts';
 import { graphView } from './graph.ts';
@@ -42,6 +44,7 @@ export function declared(definition: SectionDefinition, context: Context, variab
       case 'facts': return factsView(part, sourceOf(part.source));
       case 'usage': return usageView(part, sourceOf(part.source));
       case 'graph': return graphView(part, sourceOf(part.source));
+      case 'dag': return dagView(definition.id, part, sourceOf(part.source), plain(variables.id));
       case 'log': return logView(client, callOf(part.command, part.options, variables));
       default: return tableView(definition.id, part, sourceOf(part.source),
         (row) => buttons(part.actions, { ...variables, ...row }, 'quiet'));
@@ -135,6 +138,31 @@ function tableView(id: string, part: TablePart, source: Source, buttons: (row: R
       table.element.hidden = save.hidden = rows.length === 0;
       cut.hidden = rows.length < (part.limit ?? Infinity);
       showEmpty(empty, source, part.empty);
+    },
+  };
+}
+
+function dagView(id: string, part: DagPart, source: Source, current: string): View {
+  const canvas = h('div', { class: 'dag', tabindex: 0 });
+  const empty = h('p', { class: 'empty' });
+  const cut = h('p', { class: 'empty' }, `Only ${part.limit?.toLocaleString()} entries are shown.`);
+  const save = button('SVG', 'Download as SVG',
+    () => download(`${id}.svg`, 'image/svg+xml', picture(canvas.firstElementChild as SVGSVGElement)), 'quiet');
+  let drawn = '';
+  return {
+    element: h('div', {}, empty, canvas, cut),
+    tools: [save],
+    draw: () => {
+      const rows = source.rows();
+      showEmpty(empty, source, part.empty);
+      canvas.hidden = save.hidden = rows.length === 0;
+      cut.hidden = rows.length < (part.limit ?? Infinity);
+      // Drawing again would take the focus from a link.
+      const version = JSON.stringify(rows);
+      if (version !== drawn) {
+        drawn = version;
+        canvas.replaceChildren(drawDag(part, rows, current));
+      }
     },
   };
 }
