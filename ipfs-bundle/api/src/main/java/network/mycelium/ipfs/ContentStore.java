@@ -55,6 +55,13 @@ public interface ContentStore {
     /// @since 1.4
     byte[] block(Cid cid) throws IOException;
 
+    /// Whether this node stores a block. The blocks below it may be missing.
+    ///
+    /// @since 1.4
+    default boolean has(Cid block) {
+        return false;
+    }
+
     /// A file, directory or symbolic link.
     ///
     /// @param name the last part of its path

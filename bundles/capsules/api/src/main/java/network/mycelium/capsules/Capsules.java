@@ -25,6 +25,7 @@ public interface Capsules {
     Capsule verify(byte[] encoded) throws CapsuleException;
 
     /// Verifies a capsule, checks it against its parents, and stores it. Adding it again has no effect.
+    /// Its ancestors may have signers who are no longer members, because its own signer vouches for their hashes.
     ///
     /// @param sources peers to request missing ancestors from, in order; may be empty
     /// @throws CapsuleException as [#verify]; MISSING_ANCESTOR or STORAGE
@@ -56,7 +57,7 @@ public interface Capsules {
     enum Standing {
         /// A member, or this node itself.
         MEMBER,
-        /// A former member.
+        /// A former member, or a key that its member has replaced.
         REVOKED,
         UNKNOWN
     }

@@ -4,7 +4,7 @@ import network.mycelium.libp2p.multiformats.Cid;
 
 /// One version of a named file or directory. Two children with the same name are a fork; two parents are a merge.
 ///
-/// @param action how the version came about: `create`, `update`, `merge` or `restore`
+/// @param action how the version came about: `create`, `update`, `merge`, `restore` or `mark`
 /// @param contributor who made the change, as the signer states it
 /// @param message a description; may be empty
 public record VersionBody(String name, Cid content, String action, String contributor, Status status, String message)

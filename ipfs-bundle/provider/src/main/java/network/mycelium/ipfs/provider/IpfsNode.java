@@ -241,6 +241,11 @@ public final class IpfsNode implements ContentStore {
     }
 
     @Override
+    public boolean has(Cid block) {
+        return store.has(block);
+    }
+
+    @Override
     public Entry stat(String path) throws IOException {
         try (Reading reading = content.read(patience)) {
             return entry(path.substring(path.lastIndexOf('/') + 1), reading.stat(reading.find(parsed(path))));

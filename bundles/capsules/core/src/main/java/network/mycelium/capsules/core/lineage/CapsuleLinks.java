@@ -11,6 +11,7 @@ import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleBody;
 import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.VersionBody;
@@ -51,6 +52,32 @@ public final class CapsuleLinks {
             throw invalid("the job %s is not among its parents"
                     .formatted(jobs.iterator().next()));
         }
+    }
+
+    /// Refuses a capsule of another network. One that was signed before its signer joined a network fits any.
+    ///
+    /// @throws CapsuleException OTHER_NETWORK
+    public static void checkNetwork(Capsule capsule, String network) throws CapsuleException {
+        if (!fits(capsule, network)) {
+            throw new CapsuleException(
+                    CapsuleException.Reason.OTHER_NETWORK,
+                    "The capsule %s belongs to another network.".formatted(capsule.id()));
+        }
+    }
+
+    /// Whether [#checkNetwork] accepts a capsule.
+    public static boolean fits(Capsule capsule, String network) {
+        return capsule.header().network().isEmpty()
+                || capsule.header().network().equals(network);
+    }
+
+    /// The error for a capsule whose signer is revoked or unknown.
+    public static CapsuleException refusal(Capsule capsule, Capsules.Standing standing) {
+        boolean revoked = standing == Capsules.Standing.REVOKED;
+        return new CapsuleException(
+                revoked ? CapsuleException.Reason.REVOKED : CapsuleException.Reason.NOT_A_MEMBER,
+                "The capsule %s has a correct signature, but its signer %s %s."
+                        .formatted(capsule.id(), capsule.signer(), revoked ? "was revoked" : "is not a member"));
     }
 
     private static CapsuleException invalid(String problem) {

@@ -1,0 +1,147 @@
+package network.mycelium.capsules.core.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.mycelium.capsules.core.format.TestCapsules.ACTION;
+import static network.mycelium.capsules.core.format.TestCapsules.NETWORK;
+import static network.mycelium.capsules.core.format.TestCapsules.content;
+import static network.mycelium.capsules.core.format.TestCapsules.job;
+import static network.mycelium.capsules.core.format.TestCapsules.result;
+import static network.mycelium.capsules.core.format.TestCapsules.sign;
+import static network.mycelium.capsules.core.format.TestCapsules.version;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mycelium.capsules.Capsule;
+import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.Capsules.Standing;
+import network.mycelium.capsules.ResultBody;
+import network.mycelium.capsules.core.format.Mutations;
+import network.mycelium.capsules.core.format.TestCapsules;
+import network.mycelium.capsules.core.lineage.Traversal;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ArchiveTest {
+    private final Capsule job = sign(1, job(ACTION));
+    private final Capsule oak = sign(2, result(job, "words"), job);
+    private final Capsule elm = sign(3, result(job, "words"), job);
+    private final Map<Cid, byte[]> files = Stream.of("program", "books", "words")
+            .collect(Collectors.toMap(TestCapsules::content, text -> text.getBytes(UTF_8)));
+
+    private byte[] write(boolean withData, Capsule... rootFirst) throws IOException {
+        var out = new ByteArrayOutputStream();
+        ArchiveWriter.write(
+                rootFirst[0].id(),
+                List.of(rootFirst),
+                new byte[] {1},
+                withData ? Optional.of(files::get) : Optional.empty(),
+                out);
+        return out.toByteArray();
+    }
+
+    private static Archive read(byte[] bytes) throws IOException, CapsuleException {
+        return Archive.read(new ByteArrayInputStream(bytes), TestCapsules.SIGNATURES);
+    }
+
+    private void assertRefused(String problem, Capsule... rootFirst) {
+        assertThatThrownBy(() -> Verdict.of(read(write(false, rootFirst)), NETWORK, _ -> Standing.MEMBER))
+                .isInstanceOf(CapsuleException.class)
+                .hasMessageContaining(problem);
+    }
+
+    @Test
+    void each_member_that_agrees_counts_once() throws Exception {
+        Capsule again = sign(1, job(ACTION), job);
+        Archive archive = read(write(true, oak, elm, job, again, sign(3, result(again, "words"), again)));
+        assertThat(archive.root()).isEqualTo(oak);
+        assertThat(archive.hasData()).isTrue();
+        assertThat(Verdict.of(archive, NETWORK, _ -> Standing.MEMBER))
+                .isEqualTo(new Verdict(List.of(oak.signer(), elm.signer()), List.of(), List.of(), 3));
+    }
+
+    @Test
+    void a_revoked_signer_is_reported_and_not_counted() throws Exception {
+        Function<PeerId, Standing> standing = peer -> peer.equals(oak.signer()) ? Standing.REVOKED : Standing.MEMBER;
+        assertThat(Verdict.of(read(write(false, oak, elm, job)), NETWORK, standing))
+                .isEqualTo(new Verdict(List.of(elm.signer()), List.of(oak.signer()), List.of(), 3));
+        assertThatThrownBy(() -> Verdict.of(read(write(false, oak, job)), NETWORK, standing))
+                .hasMessageContaining("was revoked");
+        assertThatThrownBy(() -> Verdict.of(read(write(false, oak, job)), NETWORK, _ -> Standing.UNKNOWN))
+                .hasMessageContaining("is not a member");
+    }
+
+    @Test
+    void a_missing_ancestor_is_refused() {
+        assertRefused("The ancestor %s is missing".formatted(job.id()), oak, elm);
+    }
+
+    @Test
+    void a_capsule_of_another_network_is_refused() {
+        assertRefused("another network", oak, job, sign(3, "22".repeat(32), result(job, "words"), job));
+    }
+
+    @Test
+    void a_dissenting_or_unrelated_capsule_is_refused() {
+        assertRefused("unrelated", oak, job, sign(3, result(job, "lies"), job));
+        assertRefused("unrelated", oak, job, sign(3, version("notes", "words")));
+    }
+
+    @Test
+    void a_result_that_does_not_fit_its_job_is_refused() {
+        ResultBody honest = result(job, "words");
+        var other =
+                new ResultBody(job.id(), "", ACTION.withInput("extra", content("x")), honest.outcome(), honest.usage());
+        assertRefused("is not that of the job", sign(2, other, job), job);
+        assertRefused("is not among its parents", sign(2, honest));
+    }
+
+    @Test
+    void missing_or_wrong_data_is_refused() throws Exception {
+        byte[] whole = write(true, oak, job);
+        int lastSection = 1 + content("words").bytes().length + "words".length();
+        assertThatThrownBy(() -> read(Arrays.copyOf(whole, whole.length - lastSection)))
+                .hasMessageContaining("is missing");
+        files.put(content("books"), new byte[1]);
+        assertThatThrownBy(() -> write(true, oak, job)).hasMessageContaining("does not match its CID");
+    }
+
+    @Test
+    @Tag("slow")
+    void no_mutated_archive_is_accepted() throws Exception {
+        byte[] original = write(true, oak, elm, job);
+        var random = new Random(Seeds.first());
+        for (int i = 0; i < Seeds.rounds(3000); i++) {
+            byte[] mutant = Mutations.of(original, random);
+            assertThatThrownBy(() -> read(mutant), "mutation %d", i).isInstanceOf(CapsuleException.class);
+        }
+    }
+
+    @Test
+    void a_deep_history_is_ordered_without_recursion() {
+        List<Capsule> chain = new ArrayList<>();
+        for (int i = 0; i < 50_000; i++) {
+            var header = new Capsule.Header(
+                    "",
+                    TestCapsules.TIME,
+                    i == 0 ? List.of() : List.of(chain.getLast().id()),
+                    Optional.empty());
+            chain.add(new Capsule(content("" + i), job.signer(), header, job.body(), new byte[0]));
+        }
+        assertThat(Traversal.parentsFirst(chain.reversed()).equals(chain)).isTrue();
+    }
+}
