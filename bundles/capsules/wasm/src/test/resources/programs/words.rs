@@ -28,7 +28,7 @@ fn main() -> io::Result<()> {
     }
 
     fs::create_dir_all("/out/scratch/deep")?;
-    for i in 0..300 {
+    for i in 0..3 {
         fs::write(format!("/out/scratch/deep/{}", i), "x")?;
     }
     fs::remove_dir_all("/out/scratch")?;

@@ -12,9 +12,9 @@ import java.time.Duration;
 /// @param fileBytes the content of `/out`
 /// @param time elapsed time on the node that runs the program
 public record RunLimits(long memoryBytes, long milliCpus, long fuel, long outputBytes, long fileBytes, Duration time) {
-    /// 256 MiB of memory, one CPU, 10^11 instructions, 16 MiB of output, 1 GiB of files and one hour.
+    /// 256 MiB of memory, one CPU, 10^12 instructions, 16 MiB of output, 1 GiB of files and one hour.
     public static final RunLimits DEFAULT =
-            new RunLimits(256L << 20, 1000, 100_000_000_000L, 16L << 20, 1L << 30, Duration.ofHours(1));
+            new RunLimits(256L << 20, 1000, 1_000_000_000_000L, 16L << 20, 1L << 30, Duration.ofHours(1));
 
     /// Checks the values.
     public RunLimits {

@@ -5,7 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -18,6 +23,8 @@ import org.osgi.framework.wiring.BundleWiring;
 ///
 /// @param version changes with that code, and so tells which compiled modules it can load
 record Engine(String classPath, String version) {
+    private static final int EARLIER_JARS = 2;
+
     /// Copies the classes of the verified bundle into a jar in `directory`, because a bundle need not be a file.
     static Engine extract(Bundle bundle, Path directory) throws IOException {
         var bytes = new ByteArrayOutputStream();
@@ -33,12 +40,28 @@ record Engine(String classPath, String version) {
                 }
             }
         }
-        String hash = Sha256.of(bytes.toByteArray());
-        Path file = Files.createDirectories(directory).resolve("engine.jar");
+        return store(bytes.toByteArray(), directory);
+    }
+
+    /// An update runs the new bundle beside the old one and may roll back, so the latest jars stay.
+    static Engine store(byte[] jar, Path directory) throws IOException {
+        String hash = Sha256.of(jar);
+        String version = hash.substring(0, 16);
+        Path file = Files.createDirectories(directory).resolve("engine-" + version + ".jar");
         AtomicFiles.clean(directory);
         if (!Files.exists(file) || !Sha256.of(file).equals(hash)) {
-            AtomicFiles.write(file, bytes.toByteArray());
+            AtomicFiles.write(file, jar);
         }
-        return new Engine(file.toAbsolutePath().toString(), hash.substring(0, 16));
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+        try (Stream<Path> files = Files.list(directory)) {
+            List<Path> obsolete = files.filter(other -> other.toString().endsWith(".jar") && !other.equals(file))
+                    .sorted(Comparator.comparingLong(other -> -other.toFile().lastModified()))
+                    .skip(EARLIER_JARS)
+                    .toList();
+            for (Path other : obsolete) {
+                Files.deleteIfExists(other);
+            }
+        }
+        return new Engine(file.toAbsolutePath().toString(), version);
     }
 }

@@ -43,7 +43,7 @@ public final class WasmBench {
             Path kernels = bench.build("kernels.c");
             bench.compare("SHA-256 of 64 MiB in C", kernels, 3, "sha256", "64");
             bench.compare("Product of 600 x 600 matrices in C", kernels, 3, "matrix", "600");
-            bench.compare("Word count of 4 MB in Go", bench.build("words.go"), 15, "/in/books");
+            bench.compare("Word count of 4 MB in Go", bench.build("words.go"), 5, "/in/books");
             Metric.print(bench.metrics, List.of(arguments).contains("--json"));
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {

@@ -73,6 +73,19 @@ class WasmComponentTest {
     }
 
     @Test
+    void a_damaged_engine_is_written_again_and_three_versions_stay() throws IOException {
+        Path directory = temp.resolve("engines");
+        Path jar = Path.of(Engine.store(new byte[] {1}, directory).classPath());
+        Files.write(jar, new byte[] {9});
+        Engine.store(new byte[] {1}, directory);
+        assertThat(jar).hasBinaryContent(new byte[] {1});
+        for (byte version = 2; version < 6; version++) {
+            Engine.store(new byte[] {version}, directory);
+        }
+        assertThat(directory.toFile().list()).hasSize(3);
+    }
+
+    @Test
     void bad_requests_are_refused_without_a_process() throws Exception {
         var program = new Program.WasmModule(sample);
         assertThat(node.component.check(program)).isEqualTo(program);
