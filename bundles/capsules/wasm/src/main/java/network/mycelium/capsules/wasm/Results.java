@@ -63,8 +63,8 @@ final class Results {
     /// A killed worker reports neither fuel nor memory.
     static RunResult timedOut(RunLimits limits, Duration cpuTime, Duration elapsed) {
         Duration time = limits.time();
-        String reason =
-                exceeded("time limit of " + (time.getNano() == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms"));
+        String reason = exceeded(
+                "time limit of " + (time.toNanosPart() == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms"));
         var usage = new RunUsage(cpuTime, elapsed, 0);
         return new RunResult(RunResult.LIMITED, Optional.of(Limit.TIME), reason, 0, usage, false);
     }

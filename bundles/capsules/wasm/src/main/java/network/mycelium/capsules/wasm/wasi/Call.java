@@ -23,6 +23,12 @@ final class Call {
         return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     }
 
+    /// The whole content of a [#structure].
+    @SuppressWarnings("ByteBufferBackingArray") // A structure has an array of its own.
+    static byte[] bytes(ByteBuffer structure) {
+        return structure.array();
+    }
+
     int i32(int position) {
         return (int) arguments[position];
     }
@@ -72,6 +78,6 @@ final class Call {
 
     /// As [#putInt].
     void put(int position, ByteBuffer structure) {
-        memory.write(i32(position), structure.array());
+        memory.write(i32(position), bytes(structure));
     }
 }

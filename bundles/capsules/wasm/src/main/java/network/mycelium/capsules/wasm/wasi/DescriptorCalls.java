@@ -246,11 +246,11 @@ final class DescriptorCalls {
         for (; cookie < descriptor.listing.size() && used < capacity; cookie++) {
             Map.Entry<String, Inode> entry = descriptor.listing.get((int) cookie);
             byte[] name = entry.getKey().getBytes(StandardCharsets.UTF_8);
-            ByteBuffer bytes = Call.structure(24 + name.length);
-            bytes.putLong(cookie + 1).putLong(entry.getValue().number);
-            bytes.putInt(name.length).putInt(entry.getValue().type()).put(name);
-            int length = Math.min(bytes.capacity(), capacity - used);
-            call.memory.write(call.i32(1) + used, bytes.array(), 0, length);
+            ByteBuffer dirent = Call.structure(24 + name.length);
+            dirent.putLong(cookie + 1).putLong(entry.getValue().number);
+            dirent.putInt(name.length).putInt(entry.getValue().type()).put(name);
+            int length = Math.min(dirent.capacity(), capacity - used);
+            call.memory.write(call.i32(1) + used, Call.bytes(dirent), 0, length);
             used += length;
         }
         fuel.chargeBytes(used);

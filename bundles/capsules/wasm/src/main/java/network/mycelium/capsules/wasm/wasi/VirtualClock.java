@@ -52,7 +52,7 @@ final class VirtualClock {
                 boolean closed = kind != 0 && !descriptors.has(subscriptions.getInt(at + 16));
                 ByteBuffer event = Call.structure(EVENT).putLong(subscriptions.getLong(at));
                 event.putShort((short) (closed ? Errno.BADF.code : 0)).put(kind);
-                call.memory.write(call.i32(1) + EVENT * events++, event.array());
+                call.memory.write(call.i32(1) + EVENT * events++, Call.bytes(event));
             }
         }
         call.putInt(3, events);

@@ -149,8 +149,7 @@ public final class Wasi {
         }
         for (int done = 0; done < length; done += 32) {
             digest.update(randomKey);
-            byte[] block =
-                    digest.digest(Call.structure(8).putLong(randomBlocks++).array());
+            byte[] block = digest.digest(Call.bytes(Call.structure(8).putLong(randomBlocks++)));
             memory.write(call.i32(0) + done, block, 0, Math.min(32, length - done));
         }
     }
