@@ -1,4 +1,4 @@
-/// Jobs that run on the network.
+/// Jobs that run on this node or on other members.
 @Export
 @Version("1.0.0")
 package network.mycelium.capsules.job;
