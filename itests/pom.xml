@@ -73,6 +73,7 @@
     <!-- Foreign libp2p peers as processes. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>bench</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><scope>test</scope></dependency>
     <!-- Beside other implementations of IPFS. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version><scope>test</scope></dependency>

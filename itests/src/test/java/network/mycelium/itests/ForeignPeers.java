@@ -142,6 +142,11 @@ final class ForeignPeers {
         return python("networkx", "networkx");
     }
 
+    /// A directory in which Python finds the libraries of `itests/peers/capsules`.
+    static Path capsuleCheckers() throws IOException, InterruptedException {
+        return python("pycose", "capsules");
+    }
+
     /// Installs kubo-rpc-client in `itests/peers/rpc-clients`.
     static void kuboRpcClient() throws IOException, InterruptedException {
         install("rpc-clients");

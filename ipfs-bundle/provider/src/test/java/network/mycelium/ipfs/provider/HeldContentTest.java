@@ -102,6 +102,18 @@ class HeldContentTest {
     }
 
     @Test
+    void a_file_that_changes_while_it_is_added_is_not_pinned() throws Exception {
+        Path file = Files.write(folder.resolve("growing"), new byte[3 << 20]);
+        // The first chunk is stored before the last one is read.
+        try (var _ = node.ipfs
+                .store()
+                .listen(_ -> assertThat(file.toFile().setLastModified(1000)).isTrue())) {
+            assertThatThrownBy(() -> node.ipfs.holder("test").add(file)).hasMessageContaining("changed while");
+        }
+        assertThat(node.ipfs.holders("")).isEmpty();
+    }
+
+    @Test
     void an_empty_holder_name_is_refused() {
         assertThatThrownBy(() -> node.ipfs.holder("")).hasMessageContaining("expected 1 to 200");
     }

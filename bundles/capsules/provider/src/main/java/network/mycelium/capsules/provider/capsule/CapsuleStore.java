@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ final class CapsuleStore {
     private final BufferedNotes notes;
     private final Runnable changed;
     private final ReentrantLock writing = new ReentrantLock();
-    private volatile long count;
+    private final AtomicLong count = new AtomicLong();
 
     /// How much of a peer's list this node has seen.
     ///
@@ -63,9 +64,9 @@ final class CapsuleStore {
         this.blocks = blocks;
         this.notes = new BufferedNotes(blocks);
         this.changed = changed;
-        this.count = notes.get(key(COUNT))
+        count.set(notes.get(key(COUNT))
                 .map(bytes -> ByteBuffer.wrap(bytes).getLong())
-                .orElse(0L);
+                .orElse(0L));
     }
 
     private static byte[] key(char kind, byte[]... parts) {
@@ -117,12 +118,12 @@ final class CapsuleStore {
             if (isIndexed(capsule.id())) {
                 return false;
             }
-            List<Blocks.Note> batch = index(capsule, count);
+            List<Blocks.Note> batch = index(capsule, count.get());
             if (own) {
                 batch.add(new Blocks.Note(key(LAST_RESULT), digest(capsule.id())));
             }
             notes.put(batch);
-            count = count + 1;
+            count.incrementAndGet();
         } finally {
             writing.unlock();
         }
@@ -176,7 +177,7 @@ final class CapsuleStore {
     }
 
     long count() {
-        return count;
+        return count.get();
     }
 
     /// The capsule that arrived at a position, from 0.
@@ -186,7 +187,7 @@ final class CapsuleStore {
 
     /// The most recent arrivals, newest first. The stream reads them on demand.
     Stream<Capsule> newest(int limit) {
-        long end = count;
+        long end = count();
         return Stream.iterate(end - 1, position -> position - 1)
                 .limit(Math.min(end, limit))
                 .flatMap(position -> at(position).flatMap(this::find).stream());
