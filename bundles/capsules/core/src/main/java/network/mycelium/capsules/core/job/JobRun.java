@@ -1,0 +1,75 @@
+package network.mycelium.capsules.core.job;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.rate.Backoff;
+
+/// The tasks of one job that have not ended, and what its runners have done so far.
+final class JobRun {
+    private static final int MAX_FAILURES = 3;
+    private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
+
+    final JobSpec spec;
+    final Deque<TaskSpec> pending;
+
+    /// The oldest first. At most one of them has never started.
+    final List<TaskRun> open = new ArrayList<>();
+
+    /// The members that get no further task of this job.
+    final Set<PeerId> excluded = new HashSet<>();
+
+    /// The members whose agreement was reported.
+    final Set<PeerId> credited = new HashSet<>();
+
+    private final Map<PeerId, Integer> failures = new HashMap<>();
+    private final Map<PeerId, Long> pausedUntil = new HashMap<>();
+
+    /// The place in line; lower is earlier.
+    long rank;
+
+    /// Orders equal ranks.
+    long sequence;
+
+    String lastError = "";
+
+    JobRun(JobSpec spec, List<TaskSpec> tasks) {
+        this.spec = spec;
+        pending = new ArrayDeque<>(tasks);
+        openNext();
+    }
+
+    void openNext() {
+        if (!pending.isEmpty()) {
+            open.add(new TaskRun(this, pending.removeFirst()));
+        }
+    }
+
+    /// Pauses a runner, and excludes it after three failures in a row.
+    void failed(PeerId runner, long now) {
+        int count = failures.merge(runner, 1, Integer::sum);
+        pausedUntil.put(runner, now + RETRY.delay(count - 1).toMillis());
+        if (count >= MAX_FAILURES) {
+            excluded.add(runner);
+        }
+    }
+
+    void succeeded(PeerId runner) {
+        failures.remove(runner);
+    }
+
+    boolean isPaused(PeerId runner, long now) {
+        return now < pausedUntil.getOrDefault(runner, Long.MIN_VALUE);
+    }
+
+    boolean isRunning() {
+        return open.stream().flatMap(task -> task.attempts.stream()).anyMatch(attempt -> attempt.slot != null);
+    }
+}

@@ -1,0 +1,62 @@
+package network.mycelium.capsules.provider.job;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.mycelium.capsules.Action;
+import network.mycelium.capsules.Outcome;
+import network.mycelium.capsules.core.job.SlotShape;
+import network.mycelium.capsules.job.JobRequest;
+import network.mycelium.capsules.runner.Program;
+import network.mycelium.capsules.runner.RunLimits;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.mycorrhiza.market.Amounts;
+
+/// What an [Action] means to a runner.
+final class Actions {
+    private Actions() {}
+
+    /// The action's limits, with the defaults of its profile in place of zeros.
+    static RunLimits limits(Action action) {
+        Action.Limits given = action.limits();
+        RunLimits usual = RunLimits.DEFAULT;
+        return new RunLimits(
+                orElse(given.memoryBytes(), usual.memoryBytes()),
+                orElse(given.milliCpus(), usual.milliCpus()),
+                orElse(given.fuel(), usual.fuel()),
+                orElse(given.outputBytes(), usual.outputBytes()),
+                orElse(given.outputBytes(), usual.fileBytes()),
+                Duration.ofMillis(orElse(given.timeoutMillis(), usual.time().toMillis())));
+    }
+
+    private static long orElse(long given, long usual) {
+        return given > 0 ? given : usual;
+    }
+
+    static SlotShape shape(Action action, String grant) {
+        RunLimits limits = limits(action);
+        return new SlotShape(limits.milliCpus(), limits.memoryBytes(), limits.time(), grant);
+    }
+
+    static Amounts amounts(SlotShape shape) {
+        return new Amounts(shape.milliCpus(), shape.memoryBytes(), 0, 0, 0);
+    }
+
+    static boolean isImage(Action action) {
+        return action.program() instanceof Action.Image;
+    }
+
+    /// Whether this release knows the action's kind and profile.
+    static boolean isSupported(Action action) {
+        return isImage(action)
+                ? action.kind().equals(Program.IMAGE) && action.profile().equals(JobRequest.OCI)
+                : action.kind().equals(Program.WASM) && action.profile().equals(JobRequest.WASI);
+    }
+
+    static List<Cid> content(Outcome outcome) {
+        return Stream.of(outcome.output(), outcome.stdout(), outcome.stderr())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+}

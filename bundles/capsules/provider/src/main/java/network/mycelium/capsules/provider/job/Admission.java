@@ -1,0 +1,178 @@
+package network.mycelium.capsules.provider.job;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import network.mycelium.capsules.Action;
+import network.mycelium.capsules.JobBody;
+import network.mycelium.capsules.core.job.SlotShape;
+import network.mycelium.capsules.job.JobException;
+import network.mycelium.capsules.job.JobRequest;
+import network.mycelium.capsules.runner.Program;
+import network.mycelium.capsules.runner.ProgramException;
+import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.mycorrhiza.market.Amounts;
+import network.mycelium.mycorrhiza.market.RequestStatus;
+import network.mycelium.node.command.Sizes;
+
+/// Refuses a job that cannot run, before it is signed. Thread-safe.
+final class Admission {
+    static final Duration MAX_TIMEOUT = Duration.ofDays(30);
+
+    private static final int REMEMBERED_MODULES = 256;
+
+    private final JobServices services;
+    private final RunnerDirectory directory;
+    private final RunnerLoader loader;
+    private final WorkDirectory work;
+    private final JobPlanner planner;
+
+    /// The modules that passed the check last. Guarded by itself.
+    private final LinkedHashSet<Cid> checked = new LinkedHashSet<>();
+
+    Admission(
+            JobServices services,
+            RunnerDirectory directory,
+            RunnerLoader loader,
+            WorkDirectory work,
+            JobPlanner planner) {
+        this.services = services;
+        this.directory = directory;
+        this.loader = loader;
+        this.work = work;
+        this.planner = planner;
+    }
+
+    /// Pins the job's content, and returns the body to sign.
+    JobBody admit(JobRequest request, ContentPins.Holding holding) throws JobException, InterruptedException {
+        JobBody job = request.body();
+        Action action = job.action();
+        if (!Actions.isSupported(action)) {
+            throw new JobException(
+                    "Unknown profile \"%s\" of the kind \"%s\".".formatted(action.profile(), action.kind()));
+        }
+        SlotShape shape = Actions.shape(action, request.grant().orElse(""));
+        if (shape.timeout().compareTo(MAX_TIMEOUT) > 0) {
+            throw new JobException("The timeout is longer than %d days.".formatted(MAX_TIMEOUT.toDays()));
+        }
+        if (request.grant().isPresent()) {
+            checkGrant(shape, job.verify());
+        } else {
+            checkRunners(shape, job.verify());
+        }
+        planner.hold(job, holding);
+        if (job.each().isPresent()) {
+            planner.items(job.each().get());
+        }
+        var fixed = new Action(
+                action.kind(),
+                action.profile(),
+                check(action, job.name()),
+                action.arguments(),
+                action.environment(),
+                action.inputs(),
+                action.limits(),
+                action.salt());
+        return new JobBody(
+                fixed,
+                job.each(),
+                job.dependencies(),
+                job.verify(),
+                job.priority(),
+                job.deadline(),
+                job.nonce(),
+                job.name(),
+                job.inputNames());
+    }
+
+    private static Amounts amounts(SlotShape shape) throws JobException {
+        try {
+            return Actions.amounts(shape);
+        } catch (IllegalArgumentException e) {
+            throw new JobException(Texts.sentence(e), e);
+        }
+    }
+
+    private void checkGrant(SlotShape shape, int verify) throws JobException {
+        if (verify > 1) {
+            throw new JobException("A grant is on one member, and --verify %d requires several. Omit one of the two."
+                    .formatted(verify));
+        }
+        RequestStatus status = services.current()
+                .market()
+                .flatMap(market -> market.find(shape.grant()))
+                .filter(found -> found.state().isOpen())
+                .orElseThrow(() -> new JobException(
+                        "This node has no open market request %s. See `market requests`.".formatted(shape.grant())));
+        if (!amounts(shape).fitsIn(status.request().amounts())) {
+            throw new JobException("A task requires %s, and the grant has %s. Lower --cpus or --memory."
+                    .formatted(amounts(shape), status.request().amounts()));
+        }
+    }
+
+    private void checkRunners(SlotShape shape, int verify) throws JobException {
+        Amounts needed = amounts(shape);
+        if (directory.runners().all(shape, services.self()).size() >= verify) {
+            return;
+        }
+        directory.readOffers();
+        Set<PeerId> able = directory.runners().all(shape, services.self());
+        if (able.isEmpty()) {
+            throw new JobException(
+                    "No member can give a task %s. Lower --cpus or --memory, or see `job runners`.".formatted(needed));
+        }
+        if (able.size() < verify) {
+            throw new JobException(
+                    "--verify %d requires %d members that can give a task %s, and only %s can. See `job runners`."
+                            .formatted(verify, verify, needed, services.names(able)));
+        }
+    }
+
+    private Action.Program check(Action action, String name) throws JobException, InterruptedException {
+        try {
+            return switch (action.program()) {
+                case Action.Executable(Cid module) -> {
+                    checkModule(module);
+                    yield action.program();
+                }
+                case Action.Image(String reference) ->
+                    reference.contains("@sha256:") ? action.program() : resolve(reference);
+            };
+        } catch (ProgramException | TaskFailure | IOException e) {
+            throw new JobException("Cannot run %s. %s".formatted(name, Texts.sentence(e)), e);
+        }
+    }
+
+    private Action.Image resolve(String reference)
+            throws TaskFailure, ProgramException, IOException, InterruptedException {
+        try (RunnerLoader.Use use = loader.use(Program.IMAGE)) {
+            return new Action.Image(
+                    ((Program.ContainerImage) use.runner.check(new Program.ContainerImage(reference))).reference());
+        }
+    }
+
+    private void checkModule(Cid module) throws TaskFailure, ProgramException, IOException, InterruptedException {
+        synchronized (checked) {
+            if (checked.contains(module)) {
+                return;
+            }
+        }
+        ContentStore.Entry entry = services.content().stat(ContentTrees.path(module));
+        if (entry.type() != ContentStore.Entry.Type.FILE || entry.bytes() > TaskExecutor.MAX_PROGRAM_BYTES) {
+            throw new ProgramException(
+                    "It is not a file of at most %s.".formatted(Sizes.text(TaskExecutor.MAX_PROGRAM_BYTES)));
+        }
+        try (RunnerLoader.Use use = loader.use(Program.WASM);
+                WorkDirectory.Inputs files = work.inputs(TaskExecutor.MAX_PROGRAM_BYTES)) {
+            use.runner.check(new Program.WasmModule(files.get(module, true)));
+        }
+        synchronized (checked) {
+            if (checked.add(module) && checked.size() > REMEMBERED_MODULES) {
+                checked.removeFirst();
+            }
+        }
+    }
+}

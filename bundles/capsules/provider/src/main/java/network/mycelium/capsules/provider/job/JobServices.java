@@ -1,0 +1,88 @@
+package network.mycelium.capsules.provider.job;
+
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import network.mycelium.capsules.Capsules;
+import network.mycelium.capsules.Lineage;
+import network.mycelium.capsules.runner.JobRunner;
+import network.mycelium.component.ComponentManager;
+import network.mycelium.component.Director;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.Presence;
+import network.mycelium.ipfs.ContentCopies;
+import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.market.Market;
+import network.mycelium.node.command.Access;
+import network.mycelium.node.resources.Grants;
+import network.mycelium.node.resources.Resources;
+import network.mycelium.storage.Stores;
+import network.mycelium.trust.Trust;
+
+/// What jobs use of their node.
+///
+/// @param workDirectory for inputs and outputs of running tasks; emptied at each start
+record JobServices(
+        Host host,
+        NetworkIdentity identity,
+        Capsules capsules,
+        Lineage lineage,
+        ContentStore content,
+        Stores stores,
+        Resources resources,
+        Grants grants,
+        ComponentManager components,
+        Path workDirectory,
+        InstantSource clock,
+        Changing current) {
+
+    /// The settings, and the services that come and go.
+    interface Changing {
+        JobSettings settings();
+
+        /// The highest ranking first.
+        List<JobRunner> runners();
+
+        Optional<Market> market();
+
+        Optional<Presence> presence();
+
+        Optional<Director> director();
+
+        Optional<Trust> trust();
+
+        Optional<ContentCopies> copies();
+    }
+
+    PeerId self() {
+        return host.id();
+    }
+
+    JobSettings settings() {
+        return current.settings();
+    }
+
+    String name(PeerId peer) {
+        return identity.member(peer)
+                .map(Member::name)
+                .orElseGet(() -> peer.equals(self()) ? "this node" : peer.toString());
+    }
+
+    /// The sorted names, separated by commas.
+    String names(Collection<PeerId> peers) {
+        return peers.stream().map(this::name).distinct().sorted().collect(Collectors.joining(", "));
+    }
+
+    boolean hasAccess(PeerId peer, Access least) {
+        return identity.member(peer)
+                .filter(member -> !member.revoked() && member.peer().equals(peer))
+                .filter(member -> member.access().compareTo(least) >= 0)
+                .isPresent();
+    }
+}

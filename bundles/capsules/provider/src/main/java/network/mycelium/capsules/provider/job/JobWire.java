@@ -1,0 +1,86 @@
+package network.mycelium.capsules.provider.job;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import network.mycelium.capsules.Capsule;
+import network.mycelium.capsules.core.job.wire.JobMessage;
+import network.mycelium.capsules.core.job.wire.JobReply;
+import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.protobuf.StrictParser;
+
+/// The framing and the limits of `/mycelium/job/1`, which `job.proto` describes.
+final class JobWire {
+    static final String PROTOCOL = "/mycelium/job/1";
+    static final int CHUNK_BYTES = 32 << 10;
+    static final int MAX_LIST = 1024;
+
+    /// The size of the capsules in one message.
+    static final int CAPSULE_BYTES = 768 << 10;
+
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int MAX_MESSAGE = 1 << 20;
+    private static final StrictParser<JobMessage> MESSAGES = new StrictParser<>(
+                    JobMessage.getDescriptor(), JobMessage.parser())
+            .limit(JobMessage.getDescriptor(), "ids", MAX_LIST)
+            .limit(JobMessage.getDescriptor(), "results", MAX_LIST);
+    private static final StrictParser<JobReply> REPLIES = new StrictParser<>(
+                    JobReply.getDescriptor(), JobReply.parser())
+            .limit(JobReply.getDescriptor(), "results", MAX_LIST);
+
+    private JobWire() {}
+
+    static void write(Stream stream, Message.Builder message) throws IOException {
+        Delimited.write(stream, message.build().toByteArray());
+    }
+
+    static JobMessage readMessage(Stream stream) throws IOException {
+        return read(stream, MESSAGES);
+    }
+
+    static JobReply readReply(Stream stream) throws IOException {
+        return read(stream, REPLIES);
+    }
+
+    private static <M extends Message> M read(Stream stream, StrictParser<M> parser) throws IOException {
+        try {
+            return parser.parse(Delimited.read(stream.input(), MAX_MESSAGE));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    static ByteString bytes(Cid cid) {
+        return ByteString.copyFrom(cid.bytes());
+    }
+
+    static List<ByteString> bytes(List<Cid> cids) {
+        return cids.stream().map(JobWire::bytes).toList();
+    }
+
+    static Cid cid(ByteString bytes) {
+        return Cid.parse(bytes.toByteArray());
+    }
+
+    static List<Cid> cids(List<ByteString> bytes) {
+        return bytes.stream().map(JobWire::cid).toList();
+    }
+
+    /// Encodes as many of the first capsules as fit into one message.
+    static List<ByteString> fitting(Iterator<Capsule> capsules) {
+        List<ByteString> encoded = new ArrayList<>();
+        for (int bytes = 0;
+                capsules.hasNext() && encoded.size() < MAX_LIST && bytes < CAPSULE_BYTES - Capsule.MAX_BYTES; ) {
+            encoded.add(ByteString.copyFrom(capsules.next().encoded()));
+            bytes += encoded.getLast().size();
+        }
+        return encoded;
+    }
+}

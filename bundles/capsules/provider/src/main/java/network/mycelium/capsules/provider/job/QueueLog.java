@@ -1,0 +1,185 @@
+package network.mycelium.capsules.provider.job;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.core.job.wire.QueueRecord;
+import network.mycelium.capsules.job.JobException;
+import network.mycelium.node.health.HealthCheck;
+import network.mycelium.storage.DamagedException;
+import network.mycelium.storage.Log;
+import network.mycelium.storage.StorageException;
+import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.support.protobuf.StrictParser;
+
+/// The queue on the disk. A submission is written at once; all other records are batched, because a task that runs
+/// again after a crash does no harm. Thread-safe.
+final class QueueLog implements AutoCloseable {
+    static final String NAME = "jobs";
+
+    private static final Logger LOG = System.getLogger(QueueLog.class.getName());
+    private static final Duration DELAY = Duration.ofMillis(200);
+    private static final int BATCH_BYTES = 1 << 20;
+    private static final int SLACK_RECORDS = 4096;
+
+    private final JobServices services;
+    private final Log log;
+    private final Supplier<Stream<QueueRecord>> snapshot;
+    private final ControlLoop flusher = ControlLoop.adaptive("job-log", Duration.ofSeconds(5), this::pass);
+
+    /// A snapshot excludes submissions, which are in the log before they are in the queue.
+    private final ReadWriteLock snapshotting = new ReentrantReadWriteLock();
+
+    private final ReentrantLock flushing = new ReentrantLock();
+
+    /// Guarded by itself.
+    private final List<QueueRecord> pending = new ArrayList<>();
+
+    private long snapshotRecords;
+    private volatile String failure = "";
+    private volatile int damaged;
+
+    /// @param snapshot the records that restore the present queue
+    QueueLog(JobServices services, Supplier<Stream<QueueRecord>> snapshot) {
+        this.services = services;
+        this.snapshot = snapshot;
+        log = services.stores().log(NAME, Log.Options.DEFAULT);
+    }
+
+    /// Reads all records, and skips damaged ones.
+    ///
+    /// @param apply throws an IllegalArgumentException for an invalid record
+    void replay(Consumer<QueueRecord> apply) {
+        var parser = new StrictParser<>(QueueRecord.getDescriptor(), QueueRecord.parser());
+        int skipped = 0;
+        for (long index = log.first(); index < log.next(); ) {
+            try {
+                for (byte[] record : log.read(index, BATCH_BYTES)) {
+                    apply.accept(parser.parse(record));
+                    index++;
+                }
+            } catch (DamagedException | IllegalArgumentException e) {
+                LOG.log(Level.WARNING, "record {0} of the job queue is skipped: {1}", index++, e.getMessage());
+                skipped++;
+            }
+        }
+        damaged = skipped;
+        flusher.start();
+    }
+
+    /// Writes a record to the disk, and then applies it.
+    void append(QueueRecord record, Runnable apply) {
+        snapshotting.readLock().lock();
+        try {
+            log.append(record.toByteArray());
+            apply.run();
+        } finally {
+            snapshotting.readLock().unlock();
+        }
+    }
+
+    /// Writes the record of a change that has been applied, within a fraction of a second.
+    void appendLater(QueueRecord record) {
+        synchronized (pending) {
+            pending.add(record);
+        }
+        flusher.wakeAfter(DELAY);
+    }
+
+    /// Writes the batched records, after the capsules that they name.
+    void flush() throws JobException {
+        flushing.lock();
+        try {
+            List<QueueRecord> batch;
+            synchronized (pending) {
+                batch = List.copyOf(pending);
+            }
+            if (!batch.isEmpty()) {
+                services.capsules().sync();
+                write(batch.iterator());
+                synchronized (pending) {
+                    pending.subList(0, batch.size()).clear();
+                }
+            }
+            failure = "";
+        } catch (CapsuleException | StorageException e) {
+            failure = Texts.sentence(e);
+            throw new JobException(
+                    "The queue was not written, so a restart would undo its latest changes. " + failure, e);
+        } finally {
+            flushing.unlock();
+        }
+    }
+
+    private void write(Iterator<QueueRecord> records) {
+        while (records.hasNext()) {
+            List<byte[]> batch = new ArrayList<>();
+            for (int bytes = 0; records.hasNext() && bytes < BATCH_BYTES; bytes += batch.getLast().length) {
+                batch.add(records.next().toByteArray());
+            }
+            log.append(batch);
+        }
+    }
+
+    private Duration pass() throws JobException, CapsuleException {
+        flush();
+        if (log.next() - log.first() > 2 * snapshotRecords + SLACK_RECORDS) {
+            compact();
+        }
+        return ControlLoop.UNTIL_WOKEN;
+    }
+
+    /// Appends the present state, and drops all before it.
+    void compact() throws CapsuleException {
+        flushing.lock();
+        snapshotting.writeLock().lock();
+        try {
+            long start = log.next();
+            services.capsules().sync();
+            write(snapshot.get().iterator());
+            log.truncateBefore(start);
+            snapshotRecords = log.next() - start;
+        } finally {
+            snapshotting.writeLock().unlock();
+            flushing.unlock();
+        }
+    }
+
+    List<HealthCheck.Problem> problems() {
+        List<HealthCheck.Problem> problems = new ArrayList<>();
+        if (!failure.isEmpty()) {
+            problems.add(new HealthCheck.Problem("The job queue is not written: " + failure, "Free disk space."));
+        }
+        if (damaged > 0) {
+            problems.add(new HealthCheck.Problem(
+                    "Damaged records in the job queue: " + damaged,
+                    "Check `job list`, and submit missing jobs again."));
+        }
+        return problems;
+    }
+
+    @Override
+    public void close() {
+        try {
+            flusher.close();
+            flusher.join();
+            flush();
+        } catch (JobException e) {
+            LOG.log(Level.WARNING, e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            services.stores().close(NAME);
+        }
+    }
+}

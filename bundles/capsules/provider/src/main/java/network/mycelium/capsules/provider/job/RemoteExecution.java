@@ -1,0 +1,140 @@
+package network.mycelium.capsules.provider.job;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import network.mycelium.capsules.Action;
+import network.mycelium.capsules.Capsule;
+import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.Capsules;
+import network.mycelium.capsules.ResultBody;
+import network.mycelium.capsules.core.format.BodyCodec;
+import network.mycelium.capsules.core.job.Commitment;
+import network.mycelium.capsules.core.job.FailureKind;
+import network.mycelium.capsules.core.job.wire.JobMessage;
+import network.mycelium.capsules.core.job.wire.JobReply;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.multiformats.Cid;
+
+/// The submitter's side of one task on another member.
+final class RemoteExecution implements Execution {
+    private final Stream stream;
+    private final Capsules capsules;
+    private final TaskOrder order;
+    private Commitment commitment;
+
+    private RemoteExecution(Stream stream, Capsules capsules, TaskOrder order) {
+        this.stream = stream;
+        this.capsules = capsules;
+        this.order = order;
+    }
+
+    /// Returns once the runner has committed. The scheduler limits the time, and interrupts the calling thread.
+    static Execution execute(JobServices services, PeerId runner, TaskOrder order, OutputSink sink)
+            throws TaskFailure, IOException {
+        var execution = new RemoteExecution(services.host().open(runner, JobWire.PROTOCOL), services.capsules(), order);
+        try {
+            execution.run(sink);
+            return execution;
+        } finally {
+            if (execution.commitment == null) {
+                execution.stream.reset();
+            }
+        }
+    }
+
+    private void run(OutputSink sink) throws TaskFailure, IOException {
+        Action action = order.task().action();
+        JobWire.write(
+                stream,
+                JobMessage.newBuilder()
+                        .setType(JobMessage.Type.RUN)
+                        .setJob(ByteString.copyFrom(order.job().encoded()))
+                        .setTask(order.task().name())
+                        .setAction(ByteString.copyFrom(BodyCodec.encode(action)))
+                        .setGrant(order.grant())
+                        .addAllIds(JobWire.bytes(order.parents()))
+                        .setSealed(order.sealed())
+                        .setLive(sink != OutputSink.NONE));
+        long left = Actions.limits(action).outputBytes();
+        JobReply reply = next();
+        for (; reply.getType() == JobReply.Type.STDOUT || reply.getType() == JobReply.Type.STDERR; reply = next()) {
+            left -= Math.max(1, reply.getData().size());
+            if (left < 0 || reply.getData().size() > JobWire.CHUNK_BYTES) {
+                throw new TaskFailure(FailureKind.DECLINED, "It sent more output than the limit allows.");
+            }
+            sink.write(
+                    reply.getType() == JobReply.Type.STDOUT ? OutputSink.Channel.STDOUT : OutputSink.Channel.STDERR,
+                    reply.getData().toByteArray());
+        }
+        try {
+            commitment = Commitment.parse(
+                    expect(reply, JobReply.Type.COMMITMENT).getData().toByteArray());
+        } catch (IllegalArgumentException e) {
+            throw new TaskFailure(FailureKind.DECLINED, e);
+        }
+    }
+
+    private JobReply next() throws TaskFailure, IOException {
+        JobReply reply = JobWire.readReply(stream);
+        FailureKind kind = switch (reply.getType()) {
+            case FAILED -> FailureKind.TRANSIENT;
+            case DECLINED -> FailureKind.DECLINED;
+            case REFUSED -> FailureKind.REFUSED;
+            default -> null;
+        };
+        if (kind != null) {
+            throw new TaskFailure(kind, Texts.foreign(reply.getReason()));
+        }
+        return reply;
+    }
+
+    private static JobReply expect(JobReply reply, JobReply.Type type) throws TaskFailure {
+        if (reply.getType() != type) {
+            throw new TaskFailure(FailureKind.DECLINED, "It sent %s in place of %s.".formatted(reply.getType(), type));
+        }
+        return reply;
+    }
+
+    @Override
+    public Commitment commitment() {
+        return commitment;
+    }
+
+    @Override
+    public Reveal reveal() throws TaskFailure, IOException {
+        if (order.sealed()) {
+            JobWire.write(stream, JobMessage.newBuilder().setType(JobMessage.Type.REVEAL));
+        }
+        JobReply reply = expect(next(), JobReply.Type.RESULT);
+        byte[] encoded = reply.getResultsCount() == 1 ? reply.getResults(0).toByteArray() : new byte[0];
+        try {
+            if (!isOfThisTask(capsules.verify(encoded))) {
+                throw new TaskFailure(FailureKind.DECLINED, "It sent a result of another task or signer.");
+            }
+            return new Reveal(capsules.add(encoded, List.of()), reply.getData(), reply.getHostDependent());
+        } catch (CapsuleException e) {
+            throw new TaskFailure(
+                    e.reason() == CapsuleException.Reason.STORAGE ? FailureKind.TRANSIENT : FailureKind.DECLINED, e);
+        }
+    }
+
+    private boolean isOfThisTask(Capsule capsule) {
+        Set<Cid> parents = new HashSet<>(order.parents());
+        parents.add(order.job().id());
+        return capsule.signer().equals(stream.peer())
+                && capsule.body() instanceof ResultBody result
+                && result.job().equals(order.job().id())
+                && result.task().equals(order.task().name())
+                && result.action().equals(order.task().action())
+                && parents.equals(Set.copyOf(capsule.parents()));
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+}

@@ -1,0 +1,125 @@
+package network.mycelium.capsules.provider.job;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mycelium.capsules.core.job.Capacity;
+import network.mycelium.capsules.core.job.Runners;
+import network.mycelium.identity.Presence;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.market.Amounts;
+import network.mycelium.mycorrhiza.market.Market;
+import network.mycelium.mycorrhiza.market.MarketException;
+import network.mycelium.mycorrhiza.market.OfferStatus;
+import network.mycelium.node.command.Access;
+import network.mycelium.node.resources.Resource;
+import network.mycelium.node.resources.Resources;
+import network.mycelium.trust.Trust;
+
+/// Which members take part in jobs, and what they share. Thread-safe.
+final class RunnerDirectory {
+    /// The status line by which a member announces this component.
+    static final String STATUS_LINE = "jobs";
+
+    private static final Logger LOG = System.getLogger(RunnerDirectory.class.getName());
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    private final JobServices services;
+    private final Map<PeerId, Double> scores = new ConcurrentHashMap<>();
+    private volatile long scoresReadAt = System.nanoTime();
+    private volatile Offers offers = new Offers(Map.of(), System.nanoTime() - FRESH.toNanos());
+
+    private record Offers(Map<PeerId, OfferStatus> byProvider, long readAt) {}
+
+    /// @param problem why it gets no task; empty if it does
+    record Candidate(PeerId peer, Capacity shared, String problem) {}
+
+    RunnerDirectory(JobServices services) {
+        this.services = services;
+    }
+
+    /// The other live members that run this component and may take part.
+    List<PeerId> peers() {
+        Optional<Presence> presence = services.current().presence();
+        return services.current().director().stream()
+                .flatMap(director -> director.nodes().stream())
+                .filter(report -> report.status().containsKey(STATUS_LINE))
+                .map(report -> PeerId.parse(report.peer()))
+                .filter(peer -> !peer.equals(services.self()) && services.hasAccess(peer, Access.STANDARD))
+                .filter(peer -> presence.isPresent() && presence.get().state(peer) == Presence.State.ALIVE)
+                .toList();
+    }
+
+    boolean isTrusted(PeerId peer) {
+        Optional<Trust> trust = services.current().trust();
+        if (trust.isEmpty() || peer.equals(services.self())) {
+            return true;
+        }
+        if (System.nanoTime() - scoresReadAt > FRESH.toNanos()) {
+            scoresReadAt = System.nanoTime();
+            scores.clear();
+        }
+        return scores.computeIfAbsent(peer, _ -> trust.get().of(peer).score())
+                >= services.settings().minTrust();
+    }
+
+    /// As [#readOffers], unless that has just been done.
+    void refreshOffers() {
+        if (System.nanoTime() - offers.readAt() >= FRESH.toNanos()) {
+            readOffers();
+        }
+    }
+
+    /// Fetches the offers from the broker. The earlier ones stay if it does not respond.
+    void readOffers() {
+        Map<PeerId, OfferStatus> read = new HashMap<>();
+        Optional<Market> market = services.current().market();
+        try {
+            if (market.isPresent()) {
+                market.get().offers().forEach(offer -> read.put(offer.provider(), offer));
+            }
+        } catch (MarketException e) {
+            LOG.log(Level.DEBUG, "the offers were not read", e);
+            read.putAll(offers.byProvider());
+        }
+        offers = new Offers(read, System.nanoTime());
+    }
+
+    /// This node first. Does not use the network.
+    List<Candidate> candidates() {
+        Map<PeerId, OfferStatus> known = services.current().market().isPresent() ? offers.byProvider() : Map.of();
+        return Stream.concat(Stream.of(services.self()), peers().stream())
+                .map(peer -> candidate(peer, known.get(peer)))
+                .toList();
+    }
+
+    private Candidate candidate(PeerId peer, OfferStatus offer) {
+        if (offer == null) {
+            return new Candidate(peer, Capacity.NONE, "shares nothing");
+        }
+        Amounts amounts = offer.terms().amounts();
+        return new Candidate(
+                peer,
+                new Capacity(amounts.milliCpus(), amounts.memoryBytes()),
+                isTrusted(peer) ? offer.unavailable() : "distrusted");
+    }
+
+    /// Does not use the network.
+    Runners runners() {
+        Map<PeerId, Capacity> shared = candidates().stream()
+                .filter(candidate -> candidate.problem().isEmpty())
+                .collect(Collectors.toMap(Candidate::peer, Candidate::shared));
+        Map<Resource, Resources.Usage> usage = services.resources().usage();
+        var own = new Capacity(
+                usage.get(Resource.PROCESSORS).total(),
+                usage.get(Resource.MEMORY).total());
+        return new Runners(shared, services.settings().runLocally() ? own : Capacity.NONE);
+    }
+}

@@ -1,0 +1,143 @@
+package network.mycelium.capsules.provider.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import network.mycelium.capsules.core.job.FailureKind;
+import network.mycelium.capsules.runner.JobRunner;
+import network.mycelium.capsules.runner.Program;
+import network.mycelium.component.Lease;
+
+/// Finds the [JobRunner] of a kind, and loads its component if necessary. Thread-safe.
+final class RunnerLoader implements AutoCloseable {
+    /// Longer than a Wasm worker stays warm.
+    static final Duration LINGER = Duration.ofMinutes(2);
+
+    private static final Map<String, String> COMPONENTS = Map.of(Program.WASM, "wasm", Program.IMAGE, "containers");
+    private static final Duration REGISTRATION = Duration.ofSeconds(5);
+
+    private final JobServices services;
+    private final Runnable used;
+
+    /// Guarded by this, as are the following fields.
+    private final Map<String, CompletableFuture<Lease>> leases = new HashMap<>();
+
+    private int users;
+    private Instant unusedSince = Instant.MIN;
+
+    /// Keeps a runner loaded until it is closed.
+    final class Use implements AutoCloseable {
+        final JobRunner runner;
+
+        private Use(JobRunner runner) {
+            this.runner = runner;
+        }
+
+        @Override
+        public void close() {
+            leave();
+        }
+    }
+
+    /// @param used called when a later [#sweep] has something to release
+    RunnerLoader(JobServices services, Runnable used) {
+        this.services = services;
+        this.used = used;
+    }
+
+    Use use(String kind) throws TaskFailure, InterruptedException {
+        boolean found = false;
+        synchronized (this) {
+            users++;
+        }
+        try {
+            Optional<JobRunner> present = find(kind);
+            var use = new Use(present.isPresent() ? present.get() : load(kind));
+            found = true;
+            return use;
+        } finally {
+            if (!found) {
+                leave();
+            }
+        }
+    }
+
+    private void leave() {
+        synchronized (this) {
+            users--;
+            unusedSince = services.clock().instant();
+        }
+        used.run();
+    }
+
+    private Optional<JobRunner> find(String kind) {
+        return services.current().runners().stream()
+                .filter(runner -> runner.kind().equals(kind))
+                .findFirst();
+    }
+
+    private JobRunner load(String kind) throws TaskFailure, InterruptedException {
+        String component = COMPONENTS.get(kind);
+        CompletableFuture<Lease> lease;
+        synchronized (this) {
+            CompletableFuture<Lease> earlier = leases.get(kind);
+            lease = earlier != null && !earlier.isDone()
+                    ? earlier
+                    : services.components().acquireLater(component, "jobs");
+            leases.put(kind, lease);
+            if (earlier != null && !earlier.equals(lease)) {
+                release(earlier);
+            }
+        }
+        try {
+            lease.get();
+        } catch (ExecutionException | CancellationException e) {
+            throw new TaskFailure(FailureKind.DECLINED, e.getCause() instanceof Exception cause ? cause : e);
+        }
+        return awaitRunner(kind)
+                .orElseThrow(() -> new TaskFailure(
+                        FailureKind.DECLINED,
+                        "The component %s provides no runner on this node. See `node health`.".formatted(component)));
+    }
+
+    private synchronized Optional<JobRunner> awaitRunner(String kind) throws InterruptedException {
+        long end = System.nanoTime() + REGISTRATION.toNanos();
+        while (find(kind).isEmpty() && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+        return find(kind);
+    }
+
+    synchronized void runnersChanged() {
+        notifyAll();
+    }
+
+    /// Gives up the components that no task has used for a while.
+    ///
+    /// @return whether a lease is left
+    synchronized boolean sweep() {
+        if (users == 0 && unusedSince.isBefore(services.clock().instant().minus(LINGER))) {
+            close();
+        }
+        return !leases.isEmpty();
+    }
+
+    private static void release(CompletableFuture<Lease> lease) {
+        if (!lease.cancel(false) && lease.state() == Future.State.SUCCESS) {
+            lease.resultNow().close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        leases.values().forEach(RunnerLoader::release);
+        leases.clear();
+    }
+}
