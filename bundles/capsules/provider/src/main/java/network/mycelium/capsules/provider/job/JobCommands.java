@@ -200,7 +200,7 @@ public final class JobCommands implements CommandGroup {
 
     /// The outcome of the result that an id names; empty if it names anything else.
     private Optional<Outcome> result(Cid id) throws CapsuleException {
-        return node.queue.stored(id).isPresent()
+        return node.store.stored(id).isPresent()
                 ? Optional.empty()
                 : node.services
                         .capsules()

@@ -105,7 +105,7 @@ public final class JobComponent {
     @Modified
     void modified(JobConfig config) {
         settings = JobSettings.of(config);
-        node.queue.settingsChanged();
+        node.store.expireLater();
         node.changed();
     }
 

@@ -21,6 +21,7 @@ final class JobNode implements AutoCloseable, HealthCheck {
     final Metrics metrics = new Metrics();
     final ContentPins pins;
     final RunnerDirectory directory;
+    final JobStore store;
     final JobQueue queue;
 
     private final Workers workers = new Workers();
@@ -44,13 +45,15 @@ final class JobNode implements AutoCloseable, HealthCheck {
         var cache = new ResultCache(services, directory, workers, metrics);
         var planner = new JobPlanner(services);
         var admission = new Admission(services, directory, loader, work, planner);
+        store = new JobStore(services, pins, cache);
         queue = new JobQueue(
-                services, new JobQueue.Parts(pins, admission, planner, cache, dispatcher), workers, metrics);
+                services, new JobQueue.Parts(pins, admission, planner, cache, dispatcher, store), workers, metrics);
         server = new JobServer(services, directory, executor, cache, workers, sweepLater);
     }
 
     void start() throws IOException {
-        queue.start();
+        store.restore(workers);
+        queue.resume();
         dispatcher.start();
         sweeper.start();
         protocol = services.host().handle(JobWire.PROTOCOL, server::handle);
@@ -81,7 +84,7 @@ final class JobNode implements AutoCloseable, HealthCheck {
 
     @Override
     public Finding look() {
-        List<Problem> problems = new ArrayList<>(queue.log.problems());
+        List<Problem> problems = new ArrayList<>(store.log.problems());
         Instant longAgo = services.clock().instant().minus(LONG_WAIT);
         List<JobStatus> open =
                 queue.list().stream().filter(job -> job.state().isOpen()).toList();
@@ -103,7 +106,7 @@ final class JobNode implements AutoCloseable, HealthCheck {
         server.close();
         protocol.close();
         dispatcher.close();
-        queue.close();
+        store.close();
         sweeper.close();
         sweeper.join();
         loader.close();

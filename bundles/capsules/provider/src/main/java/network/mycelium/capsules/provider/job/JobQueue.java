@@ -4,27 +4,18 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.Capsules;
-import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.job.TaskSpec;
-import network.mycelium.capsules.core.job.wire.QueueRecord;
-import network.mycelium.capsules.core.lineage.CapsuleLinks;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.job.JobRequest;
 import network.mycelium.capsules.job.JobState;
@@ -37,19 +28,16 @@ import network.mycelium.node.metrics.Histogram;
 import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
 import network.mycelium.storage.StorageException;
-import network.mycelium.support.loop.ControlLoop;
 
 /// The jobs of this node. Each open job has a thread that waits for its dependencies, plans its tasks, and ends it.
 /// Thread-safe.
-final class JobQueue implements Jobs, AutoCloseable {
+final class JobQueue implements Jobs {
     static final int MAX_OPEN_JOBS = 10_000;
 
-    /// Limits the memory that the history takes.
-    private static final int MAX_STORED_TASKS = 50_000;
+    /// After a start, the members and their offers are unknown at first, and this node would run every task itself.
+    private static final Duration REJOIN = Duration.ofSeconds(5);
 
     private static final Logger LOG = System.getLogger(JobQueue.class.getName());
-
-    final QueueLog log;
 
     private final JobServices services;
     private final ContentPins pins;
@@ -58,17 +46,20 @@ final class JobQueue implements Jobs, AutoCloseable {
     private final ResultCache cache;
     private final Dispatcher dispatcher;
     private final Workers workers;
-    private final ControlLoop expiry = ControlLoop.adaptive("job-history", Duration.ofMinutes(1), this::expire);
+    private final JobStore store;
     private final Labelled<Counter> endedJobs;
     private final Histogram durations;
-
-    /// In the order of submission. Guarded by itself.
-    private final Map<Cid, QueuedJob> jobs = new LinkedHashMap<>();
 
     private final Map<QueuedJob, Thread> drivers = new ConcurrentHashMap<>();
 
     /// The parts that a queue drives.
-    record Parts(ContentPins pins, Admission admission, JobPlanner planner, ResultCache cache, Dispatcher dispatcher) {}
+    record Parts(
+            ContentPins pins,
+            Admission admission,
+            JobPlanner planner,
+            ResultCache cache,
+            Dispatcher dispatcher,
+            JobStore store) {}
 
     JobQueue(JobServices services, Parts parts, Workers workers, Metrics metrics) {
         this.services = services;
@@ -78,7 +69,7 @@ final class JobQueue implements Jobs, AutoCloseable {
         planner = parts.planner();
         cache = parts.cache();
         dispatcher = parts.dispatcher();
-        log = new QueueLog(services, () -> all().stream().flatMap(QueuedJob::records));
+        store = parts.store();
         metrics.gauge("mycelium_jobs_open", "Jobs of this node that wait or run.", this::openJobs);
         endedJobs = metrics.counter("mycelium_jobs_ended_total", "Jobs of this node that ended, by state.", "state");
         durations = metrics.histogram(
@@ -93,74 +84,16 @@ final class JobQueue implements Jobs, AutoCloseable {
                 3600);
     }
 
-    /// Restores the queue, removes the pins that a crash left, and resumes the open jobs.
-    void start() throws IOException {
-        log.replay(this::apply);
-        ContentPins.Holding leftovers = pins.recover();
-        for (QueuedJob job : all()) {
-            if (job.keepsContent()) {
-                retain(job);
-            }
-        }
-        workers.start("job-pins", leftovers::close);
-        all().stream().filter(QueuedJob::isOpen).forEach(this::startDriver);
-        expiry.start();
-    }
-
-    private void apply(QueueRecord record) {
-        if (record.getType() == QueueRecord.Type.SUBMITTED) {
-            Capsule capsule = CapsuleCodec.decode(record.getJob().toByteArray());
-            put(new QueuedJob(capsule, record.getCache(), record.getGrant(), pins.holding()));
-            return;
-        }
-        stored(JobWire.cid(record.getJob())).ifPresent(job -> {
-            switch (record.getType()) {
-                case TASK_ENDED -> job.taskEnded(EndedTask.of(record));
-                case ENDED, CANCELLED -> job.end(JobEnd.of(record));
-                case REMOVED -> drop(job);
-                default -> LOG.log(Level.DEBUG, "a queue record of a later release is ignored");
-            }
-        });
-    }
-
-    private void retain(QueuedJob job) throws IOException {
-        List<Cid> content = new ArrayList<>(CapsuleLinks.content(job.body));
-        job.ending().flatMap(JobEnd::output).ifPresent(content::add);
-        for (EndedTask task : job.endedTasks()) {
-            task.status().outcome().map(Actions::content).ifPresent(content::addAll);
-            cache.remember(job, task);
-        }
-        for (Cid cid : content) {
-            job.holding.retain(cid);
-        }
-    }
-
-    private void put(QueuedJob job) {
-        synchronized (jobs) {
-            jobs.putIfAbsent(job.id(), job);
-        }
-    }
-
-    private void drop(QueuedJob job) {
-        synchronized (jobs) {
-            jobs.remove(job.id());
-        }
-    }
-
-    private List<QueuedJob> all() {
-        synchronized (jobs) {
-            return List.copyOf(jobs.values());
-        }
-    }
-
-    Optional<QueuedJob> stored(Cid id) {
-        synchronized (jobs) {
-            return Optional.ofNullable(jobs.get(id));
-        }
+    /// Resumes the open jobs of the store.
+    void resume() {
+        boolean inNetwork = services.identity().network().isPresent();
+        store.all().stream()
+                .filter(QueuedJob::isOpen)
+                .forEach(job -> startDriver(job, inNetwork ? REJOIN : Duration.ZERO));
     }
 
     QueuedJob get(Cid id) throws JobException {
-        return stored(id)
+        return store.stored(id)
                 .orElseThrow(() ->
                         new JobException("This node has no job %s. See `job list`.".formatted(Capsules.brief(id))));
     }
@@ -185,11 +118,11 @@ final class JobQueue implements Jobs, AutoCloseable {
         try {
             Capsule capsule = services.capsules().sign(admission.admit(request, holding), List.of());
             var job = new QueuedJob(capsule, request.cache(), request.grant().orElse(""), holding);
-            log.append(job.submission(), () -> put(job));
+            store.log.append(job.submission(), () -> store.put(job));
             QueuedJob first = get(job.id());
             queued = first.equals(job);
             if (queued) {
-                startDriver(job);
+                startDriver(job, Duration.ZERO);
             }
             return status(first);
         } catch (CapsuleException | StorageException e) {
@@ -210,13 +143,14 @@ final class JobQueue implements Jobs, AutoCloseable {
         }
     }
 
-    private void startDriver(QueuedJob job) {
+    private void startDriver(QueuedJob job, Duration delay) {
         // The thread removes its entry, which this call has to insert first.
-        drivers.computeIfAbsent(job, _ -> workers.start("job", () -> drive(job)));
+        drivers.computeIfAbsent(job, _ -> workers.start("job", () -> drive(job, delay)));
     }
 
-    private void drive(QueuedJob job) {
+    private void drive(QueuedJob job, Duration delay) {
         try {
+            job.await(() -> !job.isOpen(), delay);
             end(job, run(job));
         } catch (JobException | IOException | CapsuleException | RuntimeException e) {
             LOG.log(
@@ -232,7 +166,7 @@ final class JobQueue implements Jobs, AutoCloseable {
             Thread.interrupted();
             drivers.remove(job);
             if (!job.keepsContent()) {
-                release(job);
+                store.release(job);
             } else if (!job.isOpen()) {
                 cache.publish(job);
             }
@@ -290,7 +224,7 @@ final class JobQueue implements Jobs, AutoCloseable {
         // The record precedes that of the job's end, which this change may cause on another thread.
         synchronized (job) {
             if (job.taskEnded(task)) {
-                log.appendLater(task.toRecord(job.id()));
+                store.log.appendLater(task.toRecord(job.id()));
                 cache.remember(job, task);
             }
         }
@@ -311,17 +245,12 @@ final class JobQueue implements Jobs, AutoCloseable {
             if (!job.end(how)) {
                 return false;
             }
-            log.appendLater(how.toRecord(job.id()));
+            store.log.appendLater(how.toRecord(job.id()));
         }
         endedJobs.with(how.state().text()).add();
         durations.record(Duration.between(job.capsule.header().time(), how.time()));
-        expiry.wakeAfter(Duration.ofSeconds(1));
+        store.expireLater();
         return true;
-    }
-
-    private void release(QueuedJob job) {
-        cache.forget(job);
-        job.holding.close();
     }
 
     JobStatus status(QueuedJob job) {
@@ -330,12 +259,12 @@ final class JobQueue implements Jobs, AutoCloseable {
 
     @Override
     public Optional<JobStatus> find(Cid job) {
-        return stored(job).map(this::status);
+        return store.stored(job).map(this::status);
     }
 
     @Override
     public List<JobStatus> list() {
-        return all().reversed().stream().map(this::status).toList();
+        return store.all().reversed().stream().map(this::status).toList();
     }
 
     @Override
@@ -355,7 +284,7 @@ final class JobQueue implements Jobs, AutoCloseable {
         QueuedJob job = get(id);
         if (!workers.isClosed() && end(job, aborted(job, true, "It was cancelled."))) {
             Optional.ofNullable(drivers.get(job)).ifPresent(Thread::interrupt);
-            log.flush();
+            store.log.flush();
         }
         return status(job);
     }
@@ -363,69 +292,11 @@ final class JobQueue implements Jobs, AutoCloseable {
     @Override
     public void remove(Cid id) throws JobException {
         QueuedJob job = get(id);
-        if (job.isOpen() || needed().contains(id)) {
+        if (job.isOpen() || store.needed().contains(id)) {
             throw new JobException("Job %s is open, or an open job reads its output. Cancel that job first."
                     .formatted(Capsules.brief(id)));
         }
-        discard(job);
-        log.flush();
-    }
-
-    private Set<Cid> needed() {
-        return drivers.keySet().stream()
-                .filter(QueuedJob::isOpen)
-                .flatMap(job -> job.body.dependencies().values().stream())
-                .collect(Collectors.toSet());
-    }
-
-    private void discard(QueuedJob job) {
-        drop(job);
-        log.appendLater(QueueRecord.newBuilder()
-                .setType(QueueRecord.Type.REMOVED)
-                .setJob(JobWire.bytes(job.id()))
-                .build());
-        release(job);
-    }
-
-    void settingsChanged() {
-        expiry.wake();
-    }
-
-    /// Removes the jobs beyond the limits of the history, the oldest first.
-    private Duration expire() {
-        JobSettings settings = services.settings();
-        Instant now = services.clock().instant();
-        Set<Cid> needed = needed();
-        Duration next = ControlLoop.UNTIL_WOKEN;
-        int kept = 0;
-        long tasks = 0;
-        List<QueuedJob> ended = all().stream()
-                .filter(job -> !job.isOpen() && !needed.contains(job.id()))
-                .sorted(Comparator.comparing(job -> job.ending().orElseThrow().time()))
-                .toList();
-        for (QueuedJob job : ended.reversed()) {
-            JobEnd end = job.ending().orElseThrow();
-            Duration left = Duration.between(now, end.time().plus(settings.history()));
-            tasks += end.tasks();
-            if (++kept > settings.historyJobs() || tasks > MAX_STORED_TASKS || !left.isPositive()) {
-                discard(job);
-            } else if (left.compareTo(next) < 0) {
-                next = left;
-            }
-        }
-        return next;
-    }
-
-    /// Open jobs stay in the log. The caller has closed the workers.
-    @Override
-    public void close() {
-        all().forEach(QueuedJob::stop);
-        expiry.close();
-        try {
-            expiry.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        log.close();
+        store.discard(job);
+        store.log.flush();
     }
 }
