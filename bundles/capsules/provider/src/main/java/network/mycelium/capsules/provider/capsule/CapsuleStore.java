@@ -168,8 +168,13 @@ final class CapsuleStore {
     }
 
     Optional<Capsule> find(Cid id) {
+        return isIndexed(id) ? read(id) : Optional.empty();
+    }
+
+    /// As [#find], for an id from the index or from a stored capsule's parents. It saves a lookup.
+    Optional<Capsule> read(Cid id) {
         try {
-            return isIndexed(id) ? blocks.get(id.hash().bytes()).map(CapsuleCodec::decode) : Optional.empty();
+            return blocks.get(id.hash().bytes()).map(CapsuleCodec::decode);
         } catch (DamagedException quarantined) {
             // The health check reports it.
             return Optional.empty();
@@ -190,7 +195,7 @@ final class CapsuleStore {
         long end = count();
         return Stream.iterate(end - 1, position -> position - 1)
                 .limit(Math.min(end, limit))
-                .flatMap(position -> at(position).flatMap(this::find).stream());
+                .flatMap(position -> at(position).flatMap(this::read).stream());
     }
 
     private List<Cid> ids(int limit, char kind, byte[] prefix) {

@@ -32,7 +32,7 @@ final class StoredLineage implements Lineage {
 
     private List<Capsule> walk(Cid id, Function<Capsule, List<Cid>> next, int limit) {
         return store.find(id)
-                .map(start -> Traversal.nearestFirst(start, next, store::find, limit))
+                .map(start -> Traversal.nearestFirst(start, next, store::read, limit))
                 .orElse(List.of());
     }
 
@@ -40,7 +40,7 @@ final class StoredLineage implements Lineage {
     private List<Capsule> load(List<Cid> ids) {
         String current = network.get();
         return ids.stream()
-                .flatMap(id -> store.find(id).stream())
+                .flatMap(id -> store.read(id).stream())
                 .filter(capsule -> CapsuleLinks.fits(capsule, current))
                 .toList();
     }

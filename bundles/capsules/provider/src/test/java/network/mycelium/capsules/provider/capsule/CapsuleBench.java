@@ -140,7 +140,9 @@ public final class CapsuleBench {
         Lineage lineage = members.open("ash").lineage;
         for (int history = 0; history < Math.min(21, heads.length); history++) {
             long start = System.nanoTime();
+            double cpu = cpuSeconds();
             int found = lineage.ancestors(heads[history], Integer.MAX_VALUE).size();
+            metric("1,000 ancestors, CPU time", "ms").ours((cpuSeconds() - cpu) * 1e3);
             metric(String.format(Locale.ROOT, "1,000 ancestors among %,d", CAPSULES), "ms")
                     .ours(secondsSince(start) * 1e3);
             if (found != ANCESTORS) {
