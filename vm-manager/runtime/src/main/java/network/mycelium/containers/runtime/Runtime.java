@@ -1,6 +1,7 @@
 package network.mycelium.containers.runtime;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -12,9 +13,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import network.mycelium.containers.run.ContainerExit;
+import network.mycelium.containers.run.ContainerRun;
+import network.mycelium.containers.runtime.once.SingleRun;
+import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.SpecFile;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
@@ -35,6 +41,7 @@ public final class Runtime implements AutoCloseable {
     private final FileChannel lockFile;
     private final FileLock lock;
     private final Map<String, Managed> containers = new ConcurrentHashMap<>();
+    private final Set<SingleRun> singleRuns = ConcurrentHashMap.newKeySet();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
     private final List<Container> found;
     private final Watchdog watchdog;
@@ -115,6 +122,26 @@ public final class Runtime implements AutoCloseable {
         }
     }
 
+    /// Runs a container to its end, and removes it. It is not among [#containers], and ends with this runtime.
+    ///
+    /// @param program has a unique id, and the image's layers, command, environment, user and directory
+    /// @see SingleRun#run
+    public ContainerExit runOnce(Builder program, ContainerRun run, OutputStream output, OutputStream error)
+            throws RuntimeFault, IOException, InterruptedException {
+        var single = new SingleRun(machine, program, run);
+        try (single) {
+            synchronized (this) {
+                if (closed) {
+                    throw new IOException("Containers are being shut down.");
+                }
+                singleRuns.add(single);
+            }
+            return single.run(output, error);
+        } finally {
+            singleRuns.remove(single);
+        }
+    }
+
     /// Takes its name and its devices.
     private synchronized Managed reserve(ContainerSpec spec) throws RuntimeFault {
         if (closed) {
@@ -163,6 +190,7 @@ public final class Runtime implements AutoCloseable {
     private List<Container> adopt() throws RuntimeFault {
         var all = new ArrayList<Container>();
         try {
+            SingleRun.removeLeftovers(machine);
             for (String id : machine.known()) {
                 ContainerPaths place = machine.place(id);
                 if (place.has("spec")) {
@@ -246,6 +274,7 @@ public final class Runtime implements AutoCloseable {
         boolean first = !closed;
         closed = true;
         rounds.interrupt();
+        singleRuns.forEach(SingleRun::close);
         return first;
     }
 

@@ -70,6 +70,11 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
         return state.resolve("containers");
     }
 
+    /// Has a directory for each container that runs once.
+    public Path singleRuns() {
+        return state.resolve("once");
+    }
+
     public Path logs() {
         return home.resolve("logs");
     }
@@ -162,14 +167,26 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
                         Cgroups.number(memory.resolve("memory.oom_control"), "oom_kill"));
     }
 
+    /// The most memory that a container has used, in bytes; 0 with cgroup v2 before Linux 5.19.
+    public long peakMemory(String id) {
+        String file = cgroups.unified() ? "memory.peak" : "memory.max_usage_in_bytes";
+        return Cgroups.number(cgroups.folder("memory", group(id)).resolve(file), "");
+    }
+
     /// Starts the script in a session of its own, so that a terminal's signals do not reach it.
     ///
     /// @param what `run` or `watch`
     public Process supervise(String what, Path folder, Map<String, String> more) throws IOException {
-        var builder = new ProcessBuilder(command(what, folder))
+        return supervisor(what, folder, more)
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(Path.of("/dev/null").toFile())
-                .redirectError(folder.resolve("supervisor.log").toFile());
+                .redirectError(folder.resolve("supervisor.log").toFile())
+                .start();
+    }
+
+    /// Prepares the script's process, with pipes as its standard streams.
+    public ProcessBuilder supervisor(String what, Path folder, Map<String, String> more) {
+        var builder = new ProcessBuilder(command(what, folder));
         Map<String, String> environment = builder.environment();
         String path = environment.getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
         environment.clear();
@@ -191,7 +208,7 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
                 "always",
                 "SERVICE_GROUPS",
                 cgroups.services(group(".node")).stream().map(Path::toString).collect(Collectors.joining(" "))));
-        return builder.start();
+        return builder;
     }
 
     /// The supervisor processes of a directory, including those of an earlier node process. The script's subshells

@@ -1,6 +1,7 @@
 # Runs with any POSIX shell, and goes on whatever happens to the node's process.
 #
 #   supervisor.sh run FOLDER      runs the container of that folder, keeps its log, and writes down how it ended
+#   supervisor.sh once FOLDER     runs it on this script's output; a line of input kills it, and the end of input removes it
 #   supervisor.sh watch FOLDER    looks after the fences of all containers below that folder
 #
 # A container's folder has, from the node: config.json; links 0, 1, ... to its layers, `upper` and `work` to its own files,
@@ -135,6 +136,38 @@ run() {
     [ -z "$guard" ] || kill "$guard"
     echo "$code $killed" >ended.new
     mv ended.new ended
+}
+
+# All that the container writes is in memory and in this mount namespace, so the kernel frees it when this script ends.
+once() {
+    cd "$1" || exit 1
+    {
+        if {
+            mount -t tmpfs -o "$ROOT_OPTIONS,mode=700" tmpfs own &&
+                mkdir -m 755 own/upper own/work &&
+                mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" root &&
+                mount -t tmpfs -o "$OUT_OPTIONS,mode=1777,nosuid,nodev" tmpfs out &&
+                command -v "$RUNC" >/dev/null
+        } 2>runc.log; then
+            "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID"
+        fi
+        echo $? >code
+    } </dev/null &
+    running=$!
+    # The node sees the end of the output when `code` is written.
+    exec >/dev/null 2>&1
+    away
+    read -r line
+    # The container may still be starting, so one signal is not enough.
+    while [ ! -e code ] && kill -0 $running; do
+        "$RUNC" --root "$RUNC_ROOT" kill "$ID" KILL
+        nap 2
+    done
+    read -r line
+    "$RUNC" --root "$RUNC_ROOT" delete --force "$ID"
+    umount -l root own out
+    # A mount that stays would expose its files to rm.
+    rmdir root && rm -rf "$1"
 }
 
 watch() {

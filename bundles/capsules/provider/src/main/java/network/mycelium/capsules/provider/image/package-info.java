@@ -1,0 +1,2 @@
+/// Runs the jobs whose program is a container image.
+package network.mycelium.capsules.provider.image;

@@ -1,0 +1,7 @@
+/// Containers that run once on this node, outside any deployment.
+@Export
+@Version("1.0.0")
+package network.mycelium.containers.run;
+
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;
