@@ -68,7 +68,9 @@ final class JobNode implements AutoCloseable, HealthCheck {
     private Duration sweep() {
         boolean tasks = server.sweep();
         boolean files = work.sweep();
-        boolean leases = loader.sweep();
+        // Other members download an image from this node while its component is loaded.
+        boolean servesImages = store.all().stream().anyMatch(job -> job.isOpen() && Actions.isImage(job.body.action()));
+        boolean leases = servesImages || loader.sweep();
         return tasks || files || leases ? SWEEP : ControlLoop.UNTIL_WOKEN;
     }
 

@@ -29,6 +29,7 @@ final class QueueLog implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(QueueLog.class.getName());
     private static final Duration DELAY = Duration.ofMillis(200);
+    private static final long QUOTA = 256L << 20;
     private static final int BATCH_BYTES = 1 << 20;
     private static final int SLACK_RECORDS = 4096;
 
@@ -53,7 +54,7 @@ final class QueueLog implements AutoCloseable {
     QueueLog(JobServices services, Supplier<Stream<QueueRecord>> snapshot) {
         this.services = services;
         this.snapshot = snapshot;
-        log = services.stores().log(NAME, Log.Options.DEFAULT);
+        log = services.stores().log(NAME, new Log.Options(QUOTA));
     }
 
     /// Reads all records, and skips damaged ones.
