@@ -243,8 +243,6 @@ class LineageIT {
             browser.awaitValue(
                     "document.querySelectorAll('#lineage .dag a').length",
                     rows(founder, "lineage", "graph").size());
-            browser.value("document.querySelector('#lineage').scrollIntoView()");
-            browser.picture(Files.createDirectories(DashboardIT.PICTURES).resolve("lineage.png"));
             browser.value("location.hash = '#/capsule/%s'".formatted(job));
             browser.awaitValue("document.querySelectorAll('#capsule-lineage .dag a').length", 4);
             browser.awaitValue("document.querySelector('#capsule-lineage .current text').textContent", "count.wasm");
