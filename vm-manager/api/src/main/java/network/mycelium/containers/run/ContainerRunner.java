@@ -21,8 +21,7 @@ public interface ContainerRunner {
     /// Runs a container until its first process exits or it exceeds a limit. The calling thread writes the output to
     /// the two streams as it appears, and closes neither.
     ///
-    /// @throws IllegalArgumentException if no node could start the container, for example because the image lacks the
-    ///     program
+    /// @throws IllegalArgumentException if no node could start the container, as when its program is missing
     /// @throws IOException if the image is unavailable, or this node or a stream failed
     /// @throws InterruptedException if the thread was interrupted; the container has then been removed
     ContainerExit run(ContainerRun run, OutputStream standardOutput, OutputStream standardError)

@@ -1,7 +1,7 @@
 # Runs with any POSIX shell, and goes on whatever happens to the node's process.
 #
 #   supervisor.sh run FOLDER      runs the container of that folder, keeps its log, and writes down how it ended
-#   supervisor.sh once FOLDER     runs it on this script's output; a line of input kills it, and the end of input removes it
+#   supervisor.sh once FOLDER     runs it without a log; a line of input kills it, and the end of input removes it
 #   supervisor.sh watch FOLDER    looks after the fences of all containers below that folder
 #
 # A container's folder has, from the node: config.json; links 0, 1, ... to its layers, `upper` and `work` to its own files,
