@@ -11,6 +11,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -75,7 +76,7 @@ public final class Scheduler {
         if (job != null) {
             line.remove(job);
             job.open.forEach(task -> verification.closeAll(task, clock.millis()));
-            dispatch();
+            dispatchAfterTask();
         }
     }
 
@@ -171,7 +172,16 @@ public final class Scheduler {
 
     private void changed(JobRun job) {
         queue(job);
-        dispatch();
+        dispatchAfterTask();
+    }
+
+    /// A long line has its requests open already, and the next tick renews them.
+    private void dispatchAfterTask() {
+        if (line.size() <= LOOKAHEAD) {
+            dispatch();
+        } else {
+            assign(slots::hasIdle);
+        }
     }
 
     private void queue(JobRun job) {
@@ -193,14 +203,16 @@ public final class Scheduler {
         job.sequence = sequence++;
     }
 
-    /// Gives idle slots to the first jobs in line, and then requests what those jobs still need.
-    private void dispatch() {
+    /// Gives idle slots to the first jobs in line, as long as a condition is true.
+    ///
+    /// @return where the jobs that it passed over need a slot
+    private Map<JobRun, Placement> assign(BooleanSupplier condition) {
         long now = clock.millis();
         Map<JobRun, Placement> unserved = new LinkedHashMap<>();
         JobRun job = line.isEmpty() ? null : line.first();
-        while (job != null && unserved.size() < LOOKAHEAD) {
-            JobRun before = line.lower(job);
+        while (job != null && unserved.size() < LOOKAHEAD && condition.getAsBoolean()) {
             if (serve(job, unserved, now)) {
+                JobRun before = line.lower(job);
                 unserved.remove(job);
                 line.remove(job);
                 moveToEnd(job);
@@ -210,6 +222,13 @@ public final class Scheduler {
                 job = line.higher(job);
             }
         }
+        return unserved;
+    }
+
+    /// Assigns the idle slots, and requests what the first jobs in line still need.
+    private void dispatch() {
+        long now = clock.millis();
+        Map<JobRun, Placement> unserved = assign(() -> true);
         Set<Slot> claimed = new HashSet<>();
         unserved.forEach((waiting, placement) -> {
             // Concurrent requests could be granted by one member, which a verified task can use only once.

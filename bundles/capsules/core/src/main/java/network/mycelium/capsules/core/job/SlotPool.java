@@ -66,6 +66,10 @@ final class SlotPool {
         }
     }
 
+    boolean hasIdle() {
+        return !idle.isEmpty();
+    }
+
     boolean hasIdle(Predicate<Slot> suitable) {
         return idle.stream().anyMatch(suitable);
     }

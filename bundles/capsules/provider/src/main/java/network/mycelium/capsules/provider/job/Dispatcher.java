@@ -197,7 +197,8 @@ final class Dispatcher implements AutoCloseable {
                     assignment.task(),
                     scheduled.plan().parents(),
                     assignment.grant(),
-                    assignment.sealed());
+                    assignment.sealed(),
+                    TaskOrder.smallItem(services.content(), assignment.task()));
             boolean live = job.body.verify() == 1 && job.body.each().isEmpty();
             OutputSink sink = live ? job.sink(assignment.attempt()) : OutputSink.NONE;
             return assignment.runner().equals(services.self())

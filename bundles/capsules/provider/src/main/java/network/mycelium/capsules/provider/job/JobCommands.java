@@ -34,8 +34,10 @@ import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandBuilder;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.Table;
@@ -112,6 +114,7 @@ public final class JobCommands implements CommandGroup {
                                         "remove",
                                         "Remove a job that has ended, and unpin its inputs and outputs",
                                         Access.STANDARD)
+                                .option("--yes", Confirmation.YES_HELP)
                                 .answers("{id}")
                                 .runs(this::remove),
                         Command.named("runners", "List the members that can run this node's tasks")
@@ -325,8 +328,12 @@ public final class JobCommands implements CommandGroup {
         return new Shown(text.formatted(Capsules.brief(job.id())), JobRows.row(job));
     }
 
-    private Shown remove(Arguments a) throws JobException, CapsuleException {
+    private Shown remove(Arguments a, PrintStream out)
+            throws JobException, CapsuleException, IOException, CommandException {
         Cid id = id(a);
+        String name = TerminalText.line(node.queue.get(id).body.name());
+        Confirmation.require(
+                "The inputs and outputs of %s may be lost, unless they are pinned elsewhere.".formatted(name), a, out);
         node.queue.remove(id);
         return new Shown("Removed job %s.".formatted(Capsules.brief(id)), Map.of("id", id.toString()));
     }

@@ -13,8 +13,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     boolean run_locally() default true;
 
     @AttributeDefinition(
-            description =
-                    "Let members with standard access run container images on this node. Otherwise they require full access")
+            description = "Let members with standard access run images on this node. The default requires full access")
     boolean images_for_standard_access() default false;
 
     @AttributeDefinition(

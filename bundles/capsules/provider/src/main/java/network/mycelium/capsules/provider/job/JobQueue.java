@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import network.mycelium.capsules.Capsule;
@@ -34,6 +36,11 @@ import network.mycelium.storage.StorageException;
 final class JobQueue implements Jobs {
     static final int MAX_OPEN_JOBS = 10_000;
 
+    /// Limits the memory of the jobs with many tasks. Further ones wait before they list their tasks.
+    private static final int MAX_PLANNED_TASKS = 50_000;
+
+    private static final String DEADLINE_PASSED = "The deadline passed before the job ended.";
+
     /// After a start, the members and their offers are unknown at first, and this node would run every task itself.
     private static final Duration REJOIN = Duration.ofSeconds(5);
 
@@ -49,6 +56,7 @@ final class JobQueue implements Jobs {
     private final JobStore store;
     private final Labelled<Counter> endedJobs;
     private final Histogram durations;
+    private final Semaphore plannedTasks = new Semaphore(MAX_PLANNED_TASKS, true);
 
     private final Map<QueuedJob, Thread> drivers = new ConcurrentHashMap<>();
 
@@ -176,7 +184,24 @@ final class JobQueue implements Jobs {
     private JobEnd run(QueuedJob job) throws JobException, IOException, CapsuleException, InterruptedException {
         // A crash can lose a capsule that the queue has.
         services.capsules().add(job.capsule.encoded(), List.of());
-        JobPlanner.Plan plan = planner.plan(job, awaitDependencies(job));
+        Map<String, QueuedJob> dependencies = awaitDependencies(job);
+        int size = job.body.each().isPresent()
+                ? planner.items(job.body.each().get()).size()
+                : 0;
+        job.waitsFor("At most %d tasks can be open, and earlier jobs have too many.".formatted(MAX_PLANNED_TASKS));
+        if (size > 0
+                && !plannedTasks.tryAcquire(size, TimeUnit.NANOSECONDS.convert(timeLeft(job)), TimeUnit.NANOSECONDS)) {
+            throw new JobException(DEADLINE_PASSED);
+        }
+        try {
+            job.waitsFor("");
+            return run(job, planner.plan(job, dependencies));
+        } finally {
+            plannedTasks.release(size);
+        }
+    }
+
+    private JobEnd run(QueuedJob job, JobPlanner.Plan plan) throws JobException, IOException, InterruptedException {
         List<TaskSpec> tasks = plan.tasks().stream()
                 .filter(task -> job.endedTask(task.name()).isEmpty())
                 .toList();
@@ -211,13 +236,17 @@ final class JobQueue implements Jobs {
     /// Waits for a change of `watched` until the deadline of `job`.
     private void await(QueuedJob job, QueuedJob watched, BooleanSupplier condition)
             throws JobException, InterruptedException {
-        Duration left = job.body
+        if (!watched.await(condition, timeLeft(job))) {
+            throw new JobException(DEADLINE_PASSED);
+        }
+    }
+
+    private Duration timeLeft(QueuedJob job) {
+        return job.body
                 .deadline()
                 .map(deadline -> Duration.between(services.clock().instant(), deadline))
+                .map(left -> left.isNegative() ? Duration.ZERO : left)
                 .orElse(ChronoUnit.FOREVER.getDuration());
-        if (!watched.await(condition, left.isNegative() ? Duration.ZERO : left)) {
-            throw new JobException("The deadline passed before the job ended.");
-        }
     }
 
     private void taskEnded(QueuedJob job, EndedTask task) {

@@ -176,7 +176,12 @@ final class JobServer implements AutoCloseable {
                 services.capsules().fetch(parent, List.of(peer));
             }
             return new TaskOrder(
-                    job, TaskSpec.of(message.getTask(), action), parents, message.getGrant(), message.getSealed());
+                    job,
+                    TaskSpec.of(message.getTask(), action),
+                    parents,
+                    message.getGrant(),
+                    message.getSealed(),
+                    message.getItem());
         } catch (CapsuleException e) {
             throw new TaskFailure(
                     e.reason() == CapsuleException.Reason.INVALID ? FailureKind.DECLINED : FailureKind.TRANSIENT, e);

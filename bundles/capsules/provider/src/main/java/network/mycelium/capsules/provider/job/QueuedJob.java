@@ -87,7 +87,7 @@ final class QueuedJob {
     }
 
     synchronized void planned(List<String> taskNames) {
-        names = List.copyOf(taskNames);
+        names = end == null ? List.copyOf(taskNames) : List.of();
         waitsFor("");
     }
 

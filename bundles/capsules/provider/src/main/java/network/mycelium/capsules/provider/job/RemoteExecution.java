@@ -58,6 +58,7 @@ final class RemoteExecution implements Execution {
                         .setGrant(order.grant())
                         .addAllIds(JobWire.bytes(order.parents()))
                         .setSealed(order.sealed())
+                        .setItem(order.item())
                         .setLive(sink != OutputSink.NONE));
         long left = Actions.limits(action).outputBytes();
         JobReply reply = next();

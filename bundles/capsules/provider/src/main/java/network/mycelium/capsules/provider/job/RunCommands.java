@@ -57,9 +57,9 @@ public final class RunCommands implements CommandGroup {
                         RunOptions.declare(
                                         Command.named("run", "Run a Wasm module or an image as a job"),
                                         "a path or a CID")
-                                .details(
-                                        "The command prints the program's output and returns its exit code, or 125 if the job could not run. Ctrl-C cancels the job."
-                                                + " Every member can read the inputs and outputs.")
+                                .details("The command prints the program's output and returns its exit code, or 125 if"
+                                        + " the job could not run. Ctrl-C cancels the job."
+                                        + " Every member can read the inputs and outputs.")
                                 .option(
                                         "--output DIRECTORY",
                                         ValueType.PATH,
@@ -73,8 +73,8 @@ public final class RunCommands implements CommandGroup {
                         RunOptions.declare(
                                         Command.named("submit", "Submit a job whose program and inputs are CIDs"),
                                         "a CID")
-                                .details(
-                                        "The command reads no files, so remote callers can use it. It returns once the job is queued.")
+                                .details("The command reads no files, so remote callers can use it."
+                                        + " It returns once the job is queued.")
                                 .answers(JobRows.RESULT)
                                 .example("--image alpine --env LANG=C -- uname -a")
                                 .runs(this::submit),

@@ -175,7 +175,10 @@ final class TaskExecutor {
                 for (var input : action.inputs().entrySet()) {
                     boolean shared =
                             order.task().name().isEmpty() || !input.getKey().equals(JobBody.ITEM);
-                    inputs.put(input.getKey(), data.get(input.getValue(), shared));
+                    boolean carried = !shared && order.carries(input.getValue());
+                    inputs.put(
+                            input.getKey(),
+                            carried ? data.write(order.item().toByteArray()) : data.get(input.getValue(), shared));
                 }
                 String seed = order.task().actionId().toString();
                 String reuseKey = order.job().signer() + " " + action.program();

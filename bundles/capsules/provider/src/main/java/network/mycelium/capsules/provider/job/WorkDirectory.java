@@ -120,6 +120,14 @@ final class WorkDirectory {
             }
         }
 
+        /// Writes content that came with the task.
+        Path write(byte[] bytes) throws IOException, ProgramException {
+            left -= fitting(new ContentTrees.Size(bytes.length, 1, 0)).bytes();
+            Path path = newPath();
+            releases.add(() -> delete(path));
+            return Files.write(path, bytes);
+        }
+
         private ContentTrees.Size fitting(ContentTrees.Size size) throws ProgramException {
             if (size.exceeds(left)) {
                 throw new ProgramException(

@@ -202,7 +202,8 @@ class LoneJobTest {
                 .getString("id");
         assertThat(node.job("logs -f " + job).out()).isEqualTo("module");
 
-        node.job("remove " + job).ok();
+        assertThat(node.job("remove " + job).error()).contains("Nothing was changed");
+        node.job("remove --yes " + job).ok();
         assertThat(node.pins()).isEmpty();
         assertThat(node.content.unpin(program)).as("the operator's pin stays").isTrue();
     }
