@@ -23,6 +23,9 @@ final class JobRun {
     /// The oldest first. At most one of them has never started.
     final List<TaskRun> open = new ArrayList<>();
 
+    /// The members that could run the job when it was queued. One that is unreachable now may return.
+    final Set<PeerId> expected;
+
     /// The members that get no further task of this job.
     final Set<PeerId> excluded = new HashSet<>();
 
@@ -40,8 +43,9 @@ final class JobRun {
 
     String lastError = "";
 
-    JobRun(JobSpec spec, List<TaskSpec> tasks) {
+    JobRun(JobSpec spec, List<TaskSpec> tasks, Set<PeerId> expected) {
         this.spec = spec;
+        this.expected = expected;
         pending = new ArrayDeque<>(tasks);
         openNext();
     }

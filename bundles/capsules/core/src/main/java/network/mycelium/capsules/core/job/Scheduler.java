@@ -64,7 +64,7 @@ public final class Scheduler {
 
     /// Queues the tasks of a job. The job stays until it is [removed][#remove].
     public void add(JobSpec spec, List<TaskSpec> tasks) {
-        var job = new JobRun(spec, tasks);
+        var job = new JobRun(spec, tasks, runners.all(spec.shape(), self));
         jobs.put(spec.id(), job);
         moveToEnd(job);
         changed(job);

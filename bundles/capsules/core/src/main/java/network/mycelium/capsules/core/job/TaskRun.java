@@ -77,21 +77,24 @@ final class TaskRun {
 
     /// Whether any member could join, now or after its pause.
     boolean hasCandidate(Runners runners, PeerId self) {
-        return candidates(runners, self) > 0;
+        return candidates(runners.all(job.spec.shape(), self), self) > 0;
     }
 
     /// Whether failures have left too few members for a quorum. Members that are only unreachable may return.
     boolean isHopeless(Runners runners, PeerId self) {
-        boolean afterFailures = !job.excluded.isEmpty() || !refused.isEmpty();
-        return afterFailures && (refused.contains(self) || attempts.size() + candidates(runners, self) < quorum());
+        if (job.excluded.isEmpty() && refused.isEmpty()) {
+            return false;
+        }
+        Set<PeerId> members = runners.all(job.spec.shape(), self);
+        members.addAll(job.expected);
+        return refused.contains(self) || attempts.size() + candidates(members, self) < quorum();
     }
 
-    private long candidates(Runners runners, PeerId self) {
-        SlotShape shape = job.spec.shape();
-        if (!shape.grant().isEmpty()) {
+    private long candidates(Set<PeerId> members, PeerId self) {
+        if (!job.spec.shape().grant().isEmpty()) {
             return job.excluded.isEmpty() && refused.isEmpty() ? 1 : 0;
         }
-        return runners.all(shape, self).stream()
+        return members.stream()
                 .filter(member -> admits(member) && (member.equals(self) || refused.size() < MAX_REFUSALS))
                 .count();
     }

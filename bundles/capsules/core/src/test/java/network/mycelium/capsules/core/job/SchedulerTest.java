@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import network.mycelium.capsules.core.job.SimulatedRunners.Behaviour;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The order of jobs, and their use of capacity.
@@ -80,6 +81,7 @@ class SchedulerTest {
     }
 
     @Test
+    @Tag("slow")
     void ten_thousand_queued_jobs_share_a_few_requests() {
         lone.self.runMillis = 1;
         List<Cid> jobs =
@@ -112,6 +114,16 @@ class SchedulerTest {
         network.member("oak").reachable = true;
         network.member("elm").reachable = true;
         assertThat(network.finish(job).runners()).hasSize(3);
+    }
+
+    @Test
+    void a_job_that_one_member_declines_waits_for_an_unreachable_one() {
+        network.member("oak").behaviour = Behaviour.DECLINES;
+        Cid job = network.submit(1, 2);
+        network.partition("elm");
+        network.time.run(Duration.ofMinutes(1));
+        network.member("elm").reachable = true;
+        assertThat(network.finish(job).outcome()).contains(TRUE);
     }
 
     @Test
