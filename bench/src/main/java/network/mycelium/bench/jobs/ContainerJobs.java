@@ -9,7 +9,7 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 
-/// A job that runs `true` in a cached image on a lone node, in turns with `runc run` of the unpacked image.
+/// A job that runs `true` in a cached image on the only member, in turns with `runc run` of that image.
 final class ContainerJobs {
     private static final int CONTAINERS = Integer.getInteger("containers", 20);
     private static final int WARM_UP = 3;
@@ -25,6 +25,7 @@ final class ContainerJobs {
         String state = work.resolve("runc").toString();
         try (var network = new TestNetwork(work)) {
             NodeProcess node = network.node("lone", OWN_NETWORK);
+            network.init(node);
             node.send("component", "load", "jobs").ok();
             node.send("component", "load", "containers").ok();
             node.send("container", "import", layout, "busybox").ok();
