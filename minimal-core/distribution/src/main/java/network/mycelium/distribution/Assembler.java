@@ -20,12 +20,13 @@ import network.mycelium.repository.provider.publish.RepositoryPublisher;
 /// themselves. The key is `$MYCELIUM_RELEASE_KEY`, else one made once in
 /// `~/.mycelium/keys`.
 public final class Assembler {
-    /// Not containers or consensus: they must start also on a full disk, where nothing can be extracted.
+    /// The bundles that are large enough for packing to pay.
     private static final Set<String> PACKED = Set.of(
             "bft",
             "containers",
             "http",
             "ipfs",
+            "jobs",
             "libp2p.mdns",
             "market",
             "mesh",
@@ -33,7 +34,8 @@ public final class Assembler {
             "repository.maven",
             "shell.ssh",
             "simulate",
-            "spores");
+            "spores",
+            "wasm");
 
     private Assembler() {}
 

@@ -35,7 +35,7 @@ record Engine(String classPath, String version) {
                 var entry = new ZipEntry(name);
                 entry.setTime(0);
                 jar.putNextEntry(entry);
-                try (InputStream in = bundle.getEntry(name).openStream()) {
+                try (InputStream in = bundle.getResource(name).openStream()) {
                     in.transferTo(jar);
                 }
             }
