@@ -233,13 +233,9 @@ class LineageIT {
     @Order(7)
     void the_dashboard_draws_the_graph() throws Exception {
         assumeTrue(Browser.program().isPresent(), "Chromium is missing");
-        out(founder, "node", "config", "network.mycelium.http", "port=0");
-        out(founder, "component", "load", "dashboard");
-        String token = new JSONObject(out(founder, "http", "token", "new", "reader", "--json")).getString("token");
-        String port =
-                await().until(() -> Files.readString(founder.home.resolve("run/http-port")), text -> !text.isEmpty());
+        var http = HttpAccess.open(founder, "dashboard", "read-only");
         try (var browser = new Browser(temp.resolve("browser"))) {
-            browser.open("http://127.0.0.1:%s/dashboard/#token=%s".formatted(port.strip(), token));
+            browser.open(http.dashboard());
             browser.awaitValue(
                     "document.querySelectorAll('#lineage .dag a').length",
                     rows(founder, "lineage", "graph").size());

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -286,31 +282,11 @@ class MarketIT {
     }
 
     private static void pausesOverHttp(NodeProcess node) throws Exception {
-        node.send("node", "config", "network.mycelium.http", "port=0").ok();
-        node.send("component", "load", "http").ok();
-        String token = new JSONObject(node.send("http", "token", "new", "desk", "--access", "full", "--json")
-                        .ok()
-                        .out())
-                .getString("token");
-        String port = await().until(
-                        () -> Files.readString(node.home.resolve("run/http-port"))
-                                .strip(),
-                        text -> !text.isEmpty());
-        URI routes = URI.create("http://127.0.0.1:" + port + "/api/v1/market/");
-        var request = HttpRequest.newBuilder().header("Authorization", "Bearer " + token);
-        try (var client = HttpClient.newHttpClient()) {
-            var pause = request.copy()
-                    .uri(routes.resolve("pause"))
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString("{}"));
-            assertThat(client.send(pause.build(), BodyHandlers.ofString()).body())
-                    .contains("Paused");
-            var status = new JSONObject(
-                    client.send(request.uri(routes.resolve("status")).build(), BodyHandlers.ofString())
-                            .body());
-            assertThat(status.getInt("active_requests")).isOne();
-            assertThat(status.getString("offer")).endsWith("paused");
-        }
+        var http = HttpAccess.open(node, "http", "full");
+        assertThat(http.post("/api/v1/market/pause", new JSONObject()).body()).contains("Paused");
+        var status = new JSONObject(http.get("/api/v1/market/status").body());
+        assertThat(status.getInt("active_requests")).isOne();
+        assertThat(status.getString("offer")).endsWith("paused");
     }
 
     private static TestBundle shouter() {

@@ -87,6 +87,7 @@ class RunIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_lone_node_runs_caches_chains_and_cancels_jobs() throws Exception {
         try (var network = new TestNetwork(temp)) {
             NodeProcess node = network.node("lone");

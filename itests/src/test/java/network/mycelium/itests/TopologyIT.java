@@ -6,11 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,33 +170,17 @@ class TopologyIT {
     }
 
     private static void answersOverHttp(NodeProcess node) throws Exception {
-        node.send("component", "load", "http").ok();
-        String token = new JSONObject(node.send("http", "token", "new", "reader", "--json")
-                        .ok()
-                        .out())
-                .getString("token");
-        String port = await().until(
-                        () -> Files.readString(node.home.resolve("run/http-port"))
-                                .strip(),
-                        text -> !text.isEmpty());
-        JSONObject paths = new JSONObject(get(port, token, "/openapi.json")).getJSONObject("paths");
+        var http = HttpAccess.open(node, "http", "read-only");
+        JSONObject paths = new JSONObject(http.get("/api/v1/openapi.json").body()).getJSONObject("paths");
         for (String command : List.of("map", "links", "card", "health", "status")) {
             var schema = (JSONObject) paths.getJSONObject("/topology/" + command)
                     .query("/get/responses/200/content/application~1json/schema");
-            String answer = get(port, token, "/topology/" + command);
+            String answer = http.get("/api/v1/topology/" + command).body();
             assertThat(new JsonSchema(schema).fits(new JSONTokener(answer).nextValue()))
                     .as(answer)
                     .isTrue();
         }
-        assertThat(new JSONObject(get(port, token, "/topology/status")).keySet())
+        assertThat(new JSONObject(http.get("/api/v1/topology/status").body()).keySet())
                 .containsExactlyInAnyOrderElementsOf(STATUS);
-    }
-
-    private static String get(String port, String token, String route) throws Exception {
-        try (var client = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1" + route))
-                    .header("Authorization", "Bearer " + token);
-            return client.send(request.build(), BodyHandlers.ofString()).body();
-        }
     }
 }
