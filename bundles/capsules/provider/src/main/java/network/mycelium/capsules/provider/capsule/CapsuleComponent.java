@@ -47,7 +47,8 @@ public final class CapsuleComponent implements MetricSource, HealthCheck {
             @Reference Stores stores,
             LineageConfig config) {
         this.config = config;
-        node = new CapsuleNode(host, envelopes, identity, stores, this::present, this::settings);
+        long quota = (long) Math.max(1, config.quota_mib()) << 20;
+        node = new CapsuleNode(host, envelopes, identity, stores, quota, this::present, this::settings);
     }
 
     @Activate

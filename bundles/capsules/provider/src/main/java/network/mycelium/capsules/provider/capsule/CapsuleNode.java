@@ -53,19 +53,21 @@ final class CapsuleNode implements AutoCloseable, MetricSource, HealthCheck {
     private final AutoCloseable handler;
     private volatile String flushFailure = "";
 
+    /// @param quota the bytes that the store may use, which it reserves on the node's disk
     /// @param present the members that are alive
     CapsuleNode(
             Host host,
             Envelopes envelopes,
             NetworkIdentity identity,
             Stores stores,
+            long quota,
             Supplier<List<PeerId>> present,
             Supplier<CapsuleSync.Settings> settings) {
         this.envelopes = envelopes;
         this.stores = stores;
         this.present = present;
         signers = new Signers(envelopes.self(), identity);
-        blocks = stores.blocks(STORE, Blocks.Options.DEFAULT);
+        blocks = stores.blocks(STORE, new Blocks.Options(quota));
         store = new CapsuleStore(blocks, () -> flusher.wakeAfter(FLUSH_DELAY));
         var protocol = new CapsuleProtocol(host, store, signers);
         capsules = new CapsuleService(
@@ -133,8 +135,9 @@ final class CapsuleNode implements AutoCloseable, MetricSource, HealthCheck {
             problems.add(new Problem("New capsules are not written: " + flushFailure, "Free disk space."));
         }
         if (blocks.bytes() > 0.9 * (double) blocks.quota()) {
-            problems.add(
-                    new Problem("Capsules use over 90 % of their quota", "Raise the quota of the store `capsules`."));
+            problems.add(new Problem(
+                    "Capsules use over 90 % of their quota",
+                    "Raise the setting quota.mib of network.mycelium.lineage, and restart the node."));
         }
         int damaged = blocks.quarantined().size();
         if (damaged > 0) {

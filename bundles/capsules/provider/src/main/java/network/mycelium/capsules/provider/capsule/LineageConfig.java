@@ -3,7 +3,7 @@ package network.mycelium.capsules.provider.capsule;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/// The settings `network.mycelium.lineage`. A change applies at once.
+/// The settings `network.mycelium.lineage`. A change applies at once, except that of the quota.
 @ObjectClassDefinition(name = "Lineage")
 @interface LineageConfig {
     @AttributeDefinition(
@@ -16,4 +16,9 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(description = "Seconds between two syncs with these members", min = "1", max = "86400")
     int sync_interval_seconds() default 300;
+
+    @AttributeDefinition(
+            description = "Disk space for capsules, in MiB. The node reserves it. A change applies after a restart",
+            min = "1")
+    int quota_mib() default 1024;
 }

@@ -17,8 +17,8 @@ public final class TestCapsuleNode implements AutoCloseable {
 
     public TestCapsuleNode(
             Host host, Envelopes key, NetworkIdentity identity, Stores stores, Supplier<List<PeerId>> present) {
-        node = new CapsuleNode(
-                host, key, identity, stores, present, () -> new CapsuleSync.Settings(0, Duration.ofHours(1)));
+        var settings = new CapsuleSync.Settings(0, Duration.ofHours(1));
+        node = new CapsuleNode(host, key, identity, stores, TestMembers.QUOTA, present, () -> settings);
         node.start();
     }
 

@@ -38,6 +38,7 @@ import network.mycelium.storage.provider.stores.TestStores;
 /// Nodes with real keys and stores, in a network in memory whose membership the test controls.
 final class TestMembers implements AutoCloseable {
     static final String NETWORK = "11".repeat(32);
+    static final long QUOTA = 1L << 30;
     static final Action ACTION = new Action(
             "wasm",
             "wasi-1",
@@ -133,6 +134,7 @@ final class TestMembers implements AutoCloseable {
                 key,
                 identity,
                 disk.apply(stores.stores()),
+                QUOTA,
                 () -> running.values().stream().map(one -> one.host().id()).toList(),
                 () -> new CapsuleSync.Settings(8, Duration.ofHours(1)));
         running.put(name, new Running(node, host, stores));
