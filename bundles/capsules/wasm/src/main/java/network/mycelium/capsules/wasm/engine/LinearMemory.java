@@ -113,9 +113,8 @@ final class LinearMemory implements Memory, AutoCloseable {
 
     @Override
     public void initPassiveSegment(int segment, int address, int offset, int length) {
-        byte[] data = segments[segment].data();
-        write(address, data, offset, length);
-        fuel.chargeBytes(data.length);
+        write(address, segments[segment].data(), offset, length);
+        fuel.chargeBytes(length);
     }
 
     @Override

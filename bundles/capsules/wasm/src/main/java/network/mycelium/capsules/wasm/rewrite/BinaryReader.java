@@ -18,6 +18,10 @@ final class BinaryReader {
         return position;
     }
 
+    int remaining() {
+        return end - position;
+    }
+
     boolean hasMore() {
         return position < end;
     }
@@ -84,10 +88,11 @@ final class BinaryReader {
         return new BinaryReader(bytes, position - length, position);
     }
 
+    /// Cuts a name that is longer than any that matters.
     String name() throws InvalidModuleException {
         int length = count();
         position += length;
-        return new String(bytes, position - length, length, StandardCharsets.UTF_8);
+        return new String(bytes, position - length, Math.min(length, 256), StandardCharsets.UTF_8);
     }
 
     int valueType() throws InvalidModuleException {

@@ -4,12 +4,16 @@ import java.util.Arrays;
 
 /// Writes the binary format.
 final class BinaryWriter {
+    /// Stays empty, whatever is written.
+    static final BinaryWriter DISCARDING = new BinaryWriter();
+
     private byte[] bytes = new byte[64];
     private int size;
 
     BinaryWriter u8(int value) {
-        reserve(1);
-        bytes[size++] = (byte) value;
+        if (reserve(1)) {
+            bytes[size++] = (byte) value;
+        }
         return this;
     }
 
@@ -36,9 +40,10 @@ final class BinaryWriter {
     }
 
     BinaryWriter write(byte[] source, int start, int length) {
-        reserve(length);
-        System.arraycopy(source, start, bytes, size, length);
-        size += length;
+        if (reserve(length)) {
+            System.arraycopy(source, start, bytes, size, length);
+            size += length;
+        }
         return this;
     }
 
@@ -55,9 +60,14 @@ final class BinaryWriter {
         return Arrays.copyOf(bytes, size);
     }
 
-    private void reserve(int count) {
+    /// @return whether this writer keeps bytes
+    private boolean reserve(int count) {
+        if (this == DISCARDING) {
+            return false;
+        }
         if (count > bytes.length - size) {
             bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + count));
         }
+        return true;
     }
 }

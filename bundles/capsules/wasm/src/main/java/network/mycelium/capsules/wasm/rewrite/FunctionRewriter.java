@@ -25,7 +25,6 @@ import static network.mycelium.capsules.wasm.rewrite.Opcodes.I64_ADD;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.I64_CONST;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.I64_EXTEND_I32_S;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.I64_LT_S;
-import static network.mycelium.capsules.wasm.rewrite.Opcodes.I64_OR;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.I64_SUB;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.IF;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.LAST_NUMERIC;
@@ -49,21 +48,29 @@ import static network.mycelium.capsules.wasm.rewrite.Opcodes.computesF32;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.computesF64;
 import static network.mycelium.capsules.wasm.rewrite.Opcodes.hidesNan;
 
+import java.util.function.Supplier;
+
 /// Rewrites one function body.
 ///
 /// Each straight run of instructions adds its length to a local. Loop headers and the function's exit subtract that
-/// local from the fuel global. Loop headers, and the entries of functions that call others, trap once a counter is
-/// negative. The program cannot reach the counters, because every index is checked against the original module.
+/// local from the fuel global, and trap once it is negative. The entry of a function that calls others does the same
+/// for the call depth. The program cannot reach the counters, because every index is checked against the original
+/// module.
 final class FunctionRewriter {
     private static final int MAX_LOCALS = 40_000;
     /// A frame counts once more against the call depth for every so many locals.
     private static final int LOCALS_PER_FRAME = 16;
+    /// A larger function also pays before each call, which limits the unpaid work of the frames on the stack.
+    private static final int LARGE_BODY_BYTES = 64 << 10;
 
     private static final byte[] F32_NAN = {0, 0, (byte) 0xc0, 0x7f};
     private static final byte[] F64_NAN = {0, 0, 0, 0, 0, 0, (byte) 0xf8, 0x7f};
 
     private final BinaryReader in;
-    private final BinaryWriter code = new BinaryWriter();
+    private final BinaryWriter code;
+    private final BinaryWriter out;
+    private final boolean large;
+    private final BinaryWriter declared;
     private final int fuelGlobal;
     private final int depthGlobal;
     private int locals;
@@ -73,8 +80,13 @@ final class FunctionRewriter {
     private boolean floats;
 
     /// @param globals the number of globals in the original module
-    FunctionRewriter(BinaryReader body, int parameters, int globals) {
+    /// @param writers creates the buffers for the result
+    FunctionRewriter(BinaryReader body, int parameters, int globals, Supplier<BinaryWriter> writers) {
         in = body;
+        code = writers.get();
+        out = writers.get();
+        declared = writers.get();
+        large = body.remaining() > LARGE_BODY_BYTES;
         locals = parameters;
         fuelGlobal = globals;
         depthGlobal = globals + 1;
@@ -83,32 +95,32 @@ final class FunctionRewriter {
     /// @param resultType the block type that has the function's results
     BinaryWriter rewrite(BinaryWriter resultType) throws InvalidModuleException {
         int groups = in.count();
-        BinaryWriter declared = declarations(groups);
+        declarations(groups);
         while (nesting >= 0) {
             instruction();
         }
         in.requireEnd();
 
-        var out = new BinaryWriter().u32(groups + (floats ? 3 : 1)).write(declared);
+        out.u32(groups + (floats ? 3 : 1)).write(declared);
         out.u32(1).u8(I32);
         if (floats) {
             out.u32(1).u8(F32).u32(1).u8(F64);
         }
         if (calls) {
-            changeDepth(out, I64_SUB);
-            out.op(GLOBAL_GET, depthGlobal).op(GLOBAL_GET, fuelGlobal).u8(I64_OR);
+            changeDepth(I64_SUB);
+            out.op(GLOBAL_GET, depthGlobal);
             trapIfNegative(out);
         }
         // The block takes the place of the function's own label, so every exit passes the code after it.
         out.u8(BLOCK).write(resultType).write(code);
         settle(out);
         if (calls) {
-            changeDepth(out, I64_ADD);
+            changeDepth(I64_ADD);
         }
         return out.u8(END);
     }
 
-    private BinaryWriter declarations(int groups) throws InvalidModuleException {
+    private void declarations(int groups) throws InvalidModuleException {
         int start = in.position();
         for (int i = 0; i < groups; i++) {
             long total = locals + in.u32();
@@ -119,9 +131,7 @@ final class FunctionRewriter {
             locals = (int) total;
             var _ = in.valueType();
         }
-        var declared = new BinaryWriter();
         in.copySince(start, declared);
-        return declared;
     }
 
     private void instruction() throws InvalidModuleException {
@@ -137,15 +147,17 @@ final class FunctionRewriter {
             }
             default -> uncharged++;
         }
+        if (large && (opcode == CALL || opcode == CALL_INDIRECT)) {
+            charge();
+            checkpoint();
+        }
         if (opcode == RETURN) {
             code.op(BR, nesting);
         } else {
             in.copySince(start, code);
         }
         if (opcode == LOOP) {
-            settle(code);
-            code.u8(I32_CONST).signed(0).op(LOCAL_SET, locals).op(GLOBAL_GET, fuelGlobal);
-            trapIfNegative(code);
+            checkpoint();
         } else if (computesF32(opcode) && !hidesNan(in.peek())) {
             canonicalize(locals + 1, F32_NE, F32_CONST, F32_NAN);
         } else if (computesF64(opcode) && !hidesNan(in.peek())) {
@@ -234,12 +246,18 @@ final class FunctionRewriter {
         }
     }
 
-    private void settle(BinaryWriter out) {
-        out.op(GLOBAL_GET, fuelGlobal).op(LOCAL_GET, locals).u8(I64_EXTEND_I32_S);
-        out.u8(I64_SUB).op(GLOBAL_SET, fuelGlobal);
+    private void checkpoint() {
+        settle(code);
+        code.u8(I32_CONST).signed(0).op(LOCAL_SET, locals);
     }
 
-    private void changeDepth(BinaryWriter out, int operation) {
+    private void settle(BinaryWriter to) {
+        to.op(GLOBAL_GET, fuelGlobal).op(LOCAL_GET, locals).u8(I64_EXTEND_I32_S);
+        to.u8(I64_SUB).op(GLOBAL_SET, fuelGlobal).op(GLOBAL_GET, fuelGlobal);
+        trapIfNegative(to);
+    }
+
+    private void changeDepth(int operation) {
         out.op(GLOBAL_GET, depthGlobal).u8(I64_CONST).signed(1 + locals / LOCALS_PER_FRAME);
         out.u8(operation).op(GLOBAL_SET, depthGlobal);
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /// Checks a WASI command and rewrites it, in one pass whose time and memory are linear in the module's size.
 ///
@@ -52,7 +53,8 @@ public final class ModuleRewriter {
     private record FunctionType(String signature, int parameters, BinaryWriter resultType) {}
 
     private final IntPredicate keepsCode;
-    private final BinaryWriter out = new BinaryWriter();
+    private final Supplier<BinaryWriter> writers;
+    private final BinaryWriter out;
     private final List<FunctionType> types = new ArrayList<>();
     private final List<FunctionType> functions = new ArrayList<>();
     private int imports;
@@ -61,20 +63,22 @@ public final class ModuleRewriter {
     private boolean hasCounters;
     private boolean hasStart;
 
-    private ModuleRewriter(IntPredicate keepsCode) {
+    private ModuleRewriter(IntPredicate keepsCode, Supplier<BinaryWriter> writers) {
         this.keepsCode = keepsCode;
+        this.writers = writers;
+        out = writers.get();
     }
 
-    /// Checks a module as [#rewrite] does.
+    /// Checks a module as [#rewrite] does, without the memory for a result, which can be 15 times as large.
     public static void check(byte[] module) throws InvalidModuleException {
-        new ModuleRewriter(_ -> false).module(module);
+        new ModuleRewriter(_ -> false, () -> BinaryWriter.DISCARDING).module(module);
     }
 
     /// The rewritten module.
     ///
     /// @param keepsCode whether the function with an index keeps its code; any other function only traps
     public static byte[] rewrite(byte[] module, IntPredicate keepsCode) throws InvalidModuleException {
-        var rewriter = new ModuleRewriter(keepsCode);
+        var rewriter = new ModuleRewriter(keepsCode, BinaryWriter::new);
         rewriter.module(module);
         return rewriter.out.toByteArray();
     }
@@ -148,7 +152,7 @@ public final class ModuleRewriter {
         }
         in.requireEnd();
         if (rewritten == null) {
-            rewritten = new BinaryWriter();
+            rewritten = writers.get();
             in.copySince(start, rewritten);
         }
         return rewritten;
@@ -158,7 +162,7 @@ public final class ModuleRewriter {
     private BinaryWriter types(BinaryReader in) throws InvalidModuleException {
         int total = count(in, MAX_TYPES, "types");
         int start = in.position();
-        var added = new BinaryWriter();
+        var added = writers.get();
         for (int left = total; left > 0; left--) {
             if (in.u8() != FUNCTION_TYPE) {
                 throw UnsupportedFeature.GARBAGE_COLLECTION.refusal();
@@ -177,7 +181,7 @@ public final class ModuleRewriter {
             }
             types.add(new FunctionType(parameters + ":" + results, parameters.length(), resultType));
         }
-        var section = new BinaryWriter().u32(total);
+        var section = writers.get().u32(total);
         in.copySince(start, section);
         return section.write(added);
     }
@@ -264,7 +268,7 @@ public final class ModuleRewriter {
             in.skip(1);
             constantExpression(in);
         }
-        var declared = new BinaryWriter();
+        var declared = writers.get();
         in.copySince(start, declared);
         return withCounters(declared);
     }
@@ -284,7 +288,7 @@ public final class ModuleRewriter {
 
     private BinaryWriter withCounters(BinaryWriter declared) {
         hasCounters = true;
-        var section = new BinaryWriter().u32(globals + 2).write(declared);
+        var section = writers.get().u32(globals + 2).write(declared);
         for (int i = 0; i < 2; i++) {
             section.u8(I64).u8(1).u8(I64_CONST).signed(0).u8(END);
         }
@@ -312,10 +316,10 @@ public final class ModuleRewriter {
             throw in.malformed("the numbers of functions and bodies differ");
         }
         var stub = new BinaryWriter().u32(0).u8(UNREACHABLE).u8(END);
-        var section = new BinaryWriter().u32(bodies);
+        var section = writers.get().u32(bodies);
         for (int index = imports; index < functions.size(); index++) {
             FunctionType type = functions.get(index);
-            var body = new FunctionRewriter(in.sized(), type.parameters(), globals).rewrite(type.resultType());
+            var body = new FunctionRewriter(in.sized(), type.parameters(), globals, writers).rewrite(type.resultType());
             section.sized(keepsCode.test(index) ? body : stub);
         }
         return section;

@@ -45,7 +45,6 @@ final class Opcodes {
     static final int I32_ADD = 0x6a;
     static final int I64_ADD = 0x7c;
     static final int I64_SUB = 0x7d;
-    static final int I64_OR = 0x84;
     static final int I64_EXTEND_I32_S = 0xac;
     static final int LAST_NUMERIC = 0xc4;
     static final int REF_NULL = 0xd0;

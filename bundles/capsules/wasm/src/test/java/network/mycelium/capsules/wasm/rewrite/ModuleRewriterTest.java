@@ -4,8 +4,10 @@ import static network.mycelium.capsules.wasm.Modules.assemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -128,5 +130,26 @@ class ModuleRewriterTest {
             }
         }
         assertThat(refused).isBetween(1, 9_999);
+    }
+
+    /// The node checks modules in its own heap. Each `unreachable` grows tenfold in the rewritten code.
+    @Test
+    void the_check_copies_nothing_of_a_large_module() throws Exception {
+        byte[] start = HexFormat.of().parseHex(HEADER + "010401600000" + "03020100" + "070a01065f73746172740000");
+        byte[] zeros = new byte[2 << 20];
+        var body = new BinaryWriter().write(zeros, 0, zeros.length).u8(Opcodes.END);
+        var data = new BinaryWriter().u32(1).u8(1).u32(zeros.length).write(zeros, 0, zeros.length);
+        byte[] module = new BinaryWriter()
+                .write(start, 0, start.length)
+                .u8(10)
+                .sized(new BinaryWriter().u32(1).sized(body))
+                .u8(11)
+                .sized(data)
+                .toByteArray();
+        ModuleRewriter.check(sample());
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        ModuleRewriter.check(module);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(1 << 20);
     }
 }
