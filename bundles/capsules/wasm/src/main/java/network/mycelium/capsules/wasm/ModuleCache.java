@@ -9,6 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ final class ModuleCache implements AutoCloseable {
 
     private final Path directory;
     private final Engine engine;
+    private final Disk disk;
     private final Histogram compilations;
     private final Set<Path> compiling = new HashSet<>();
     private final Set<ChildProcess> compilers = ConcurrentHashMap.newKeySet();
@@ -45,7 +48,13 @@ final class ModuleCache implements AutoCloseable {
 
     record Entry(Path file, long bytes, FileTime used) {}
 
-    ModuleCache(Path directory, Engine engine, Metrics metrics) throws IOException {
+    /// Writes a file whole or not at all.
+    interface Disk {
+        void write(Path file, AtomicFiles.Content content) throws IOException;
+    }
+
+    ModuleCache(Path directory, Engine engine, Disk disk, Metrics metrics) throws IOException {
+        this.disk = disk;
         this.directory = Files.createDirectories(directory);
         this.engine = engine;
         AtomicFiles.clean(directory);
@@ -57,30 +66,34 @@ final class ModuleCache implements AutoCloseable {
         maxBytes = bytes;
     }
 
-    static byte[] read(Path file) throws IOException, ProgramException {
-        if (!Files.isRegularFile(file)) {
-            throw new IOException("The module " + file + " does not exist or is not a file.");
+    /// The bytes of a module, if it is a file within the limit.
+    static long size(Path module) throws IOException, ProgramException {
+        if (!Files.isRegularFile(module)) {
+            throw new IOException("The module " + module + " does not exist or is not a file.");
         }
-        if (Files.size(file) > ModuleRewriter.MAX_BYTES) {
+        long size = Files.size(module);
+        if (size > ModuleRewriter.MAX_BYTES) {
             throw new ProgramException("The module exceeds 32 MiB. Strip its debug information with -Wl,-s (Clang),"
                     + " -C strip=debuginfo (Rust) or -ldflags=-s (Go), or run the program with --image.");
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(ModuleRewriter.MAX_BYTES);
-        }
+        return size;
     }
 
-    static void check(byte[] module) throws ProgramException {
-        try {
-            ModuleRewriter.check(module);
+    /// Checks a module. Only this method loads one into the node's heap, and it loads one at a time.
+    static synchronized void check(Path module) throws IOException, ProgramException {
+        byte[] bytes = new byte[(int) size(module)];
+        try (var in = new DataInputStream(Files.newInputStream(module))) {
+            in.readFully(bytes);
+            ModuleRewriter.check(bytes);
         } catch (InvalidModuleException e) {
             throw new ProgramException(e.getMessage(), e);
         }
     }
 
     /// The compiled form of a module. Concurrent calls for one module compile it once.
-    Path compiled(byte[] module) throws IOException, ProgramException, InterruptedException {
-        Path file = directory.resolve(Sha256.of(module) + "-" + engine.version() + SUFFIX);
+    Path compiled(Path module) throws IOException, ProgramException, InterruptedException {
+        String hash = Sha256.of(module);
+        Path file = directory.resolve(hash + "-" + engine.version() + SUFFIX);
         if (touch(file)) {
             return file;
         }
@@ -93,7 +106,7 @@ final class ModuleCache implements AutoCloseable {
         }
         try {
             if (!touch(file)) {
-                compile(module, file);
+                compile(module, hash, file);
                 evict(file);
             }
             return file;
@@ -114,16 +127,20 @@ final class ModuleCache implements AutoCloseable {
         }
     }
 
-    private void compile(byte[] module, Path file) throws IOException, ProgramException, InterruptedException {
+    private void compile(Path module, String hash, Path file)
+            throws IOException, ProgramException, InterruptedException {
         long start = System.nanoTime();
-        long heapBytes = Math.min((256L << 20) + 400L * module.length, 4L << 30);
+        long heapBytes = Math.min((256L << 20) + 400 * size(module), 4L << 30);
         ChildProcess compiler = ChildProcess.compiler(engine.classPath(), heapBytes);
         compilers.add(compiler);
         try (compiler) {
             if (closed) {
                 throw new IOException("The component wasm is stopping.");
             }
-            compiler.exchange(COMPILE_TIMEOUT, (in, out) -> receive(module, file, in, out));
+            compiler.exchange(COMPILE_TIMEOUT, (in, out) -> {
+                send(module, hash, out);
+                return receive(file, in);
+            });
             compilations.record(Duration.ofNanos(System.nanoTime() - start));
         } catch (TimeoutException e) {
             throw new IOException("Compiling the module took over 10 minutes. Run the program with --image.", e);
@@ -132,15 +149,28 @@ final class ModuleCache implements AutoCloseable {
         }
     }
 
-    private static Path receive(byte[] module, Path file, DataInputStream in, DataOutputStream out)
-            throws IOException, ProgramException {
-        Frames.writeBytes(out, module);
-        out.flush();
+    private static void send(Path module, String hash, DataOutputStream out) throws IOException, ProgramException {
+        MessageDigest digest = Sha256.start();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(module), digest)) {
+            long size = size(module);
+            out.writeInt((int) size);
+            FileTransfer.copy(in, out, size);
+            out.flush();
+        }
+        // The result would be stored under the name of another module.
+        if (!Sha256.finish(digest).equals(hash)) {
+            throw new IOException("The module " + module + " changed while it was read.");
+        }
+    }
+
+    private Path receive(Path file, DataInputStream in) throws IOException, ProgramException {
         if (in.readUnsignedByte() != Frames.READY) {
             throw new ProgramException(Frames.readText(in));
         }
         long size = in.readLong();
-        AtomicFiles.write(file, content -> FileTransfer.copy(in, content, size));
+        // An operator may have deleted the cache to free the disk.
+        Files.createDirectories(directory);
+        disk.write(file, content -> FileTransfer.copy(in, content, size));
         return file;
     }
 
@@ -158,6 +188,9 @@ final class ModuleCache implements AutoCloseable {
     /// The compiled modules, the least recently used first.
     List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
+        if (!Files.isDirectory(directory)) {
+            return entries;
+        }
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file :
                     files.filter(file -> file.toString().endsWith(SUFFIX)).toList()) {

@@ -14,6 +14,7 @@ import network.mycelium.capsules.runner.Program;
 import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.BackupMarks;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -52,11 +53,17 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
     /// Starts no process until the first run.
     @Activate
     public WasmComponent(BundleContext context, @Reference Resources resources) throws IOException {
-        this(dataArea(context), Engine.extract(context.getBundle(), dataArea(context)), resources, LoopClock.SYSTEM);
+        this(
+                dataArea(context),
+                Engine.extract(context.getBundle(), dataArea(context)),
+                resources,
+                LoopClock.SYSTEM,
+                AtomicFiles::write);
     }
 
-    WasmComponent(Path directory, Engine engine, Resources resources, LoopClock clock) throws IOException {
-        cache = new ModuleCache(directory.resolve("modules"), engine, metrics);
+    WasmComponent(Path directory, Engine engine, Resources resources, LoopClock clock, ModuleCache.Disk disk)
+            throws IOException {
+        cache = new ModuleCache(directory.resolve("modules"), engine, disk, metrics);
         BackupMarks.cache(directory);
         pool = new WorkerPool(engine, resources, clock);
         runner = new WasmRunner(cache, pool, metrics);

@@ -59,7 +59,7 @@ final class WasmRunner implements JobRunner {
 
     @Override
     public Program check(Program program) throws ProgramException, IOException {
-        ModuleCache.check(ModuleCache.read(file(program)));
+        ModuleCache.check(file(program));
         return program;
     }
 
@@ -179,9 +179,10 @@ final class WasmRunner implements JobRunner {
         if (warm.isPresent()) {
             return warm.get();
         }
-        byte[] module = ModuleCache.read(file(request.program()));
+        Path module = file(request.program());
+        long size = ModuleCache.size(module);
         try {
-            Worker worker = startWorker(key, module);
+            Worker worker = startWorker(key, module, size);
             startFailure = Optional.empty();
             return worker;
         } catch (IOException e) {
@@ -191,17 +192,17 @@ final class WasmRunner implements JobRunner {
     }
 
     /// The compiled module may be damaged or evicted, so a second attempt compiles it again.
-    private Worker startWorker(WorkerPool.Key key, byte[] module)
+    private Worker startWorker(WorkerPool.Key key, Path module, long size)
             throws ProgramException, IOException, InterruptedException {
         Path compiled = cache.compiled(module);
         try {
-            return awaitReady(pool.start(key, compiled, module.length));
+            return awaitReady(pool.start(key, compiled, size));
         } catch (IOException first) {
             if (pool.isClosed()) {
                 throw first;
             }
             Files.deleteIfExists(compiled);
-            return awaitReady(pool.start(key, cache.compiled(module), module.length));
+            return awaitReady(pool.start(key, cache.compiled(module), size));
         }
     }
 

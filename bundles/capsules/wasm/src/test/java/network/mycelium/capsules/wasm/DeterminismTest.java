@@ -142,4 +142,18 @@ class DeterminismTest {
         assertThat(shown(run)).containsExactly(12_000, 12_000);
         assertThat(run.result().fuel()).isBetween(30_000L, 31_000L);
     }
+
+    @Test
+    void names_with_spaces_and_unicode_and_empty_directories_pass_in_and_out() throws Exception {
+        byte[] module = command("(data (i32.const 100) \"größe 😀\")", """
+                (call $show32 (call $open (i32.const 3) (i32.const 100) (i32.const 12) (i32.const 0)))
+                (drop (call $fd_readdir (call $opened) (i32.const 1000) (i32.const 999) (i64.const 0) (i32.const 32)))
+                (call $show32 (i32.load (i32.const 32)))
+                (call $show32 (call $mkdir (i32.const 4) (i32.const 100) (i32.const 12)))""");
+        Path empty = Files.createDirectory(temp.resolve("leer ä"));
+        Finished run = node.job(module).input("größe 😀", empty).run();
+        int dotEntries = 24 + 1 + 24 + 2;
+        assertThat(shown(run)).containsExactly(0, dotEntries, 0);
+        assertThat(run.outcome().files()).containsOnlyKeys("größe 😀/");
+    }
 }

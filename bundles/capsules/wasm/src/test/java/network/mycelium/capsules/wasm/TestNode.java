@@ -2,6 +2,7 @@ package network.mycelium.capsules.wasm;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import network.mycelium.capsules.runner.Program;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
 import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resource;
@@ -35,6 +37,7 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
     final AtomicLong time = new AtomicLong();
     final Path directory;
     volatile boolean full;
+    volatile boolean diskFull;
 
     private final Set<Long> pids = ConcurrentHashMap.newKeySet();
     private final AtomicInteger runs = new AtomicInteger();
@@ -112,7 +115,18 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
 
     TestNode(Path directory, String classPath) throws IOException {
         this.directory = directory;
-        component = new WasmComponent(directory.resolve("data"), new Engine(classPath, "test"), this, this);
+        component =
+                new WasmComponent(directory.resolve("data"), new Engine(classPath, "test"), this, this, this::write);
+    }
+
+    private void write(Path file, AtomicFiles.Content content) throws IOException {
+        var fullDisk = new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                throw new IOException("No space left on device");
+            }
+        };
+        AtomicFiles.write(file, out -> content.writeTo(diskFull ? fullDisk : out));
     }
 
     Job job(Path module) {

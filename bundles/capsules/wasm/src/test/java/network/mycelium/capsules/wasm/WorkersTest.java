@@ -24,6 +24,7 @@ import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
 import network.mycelium.capsules.wasm.wire.Frames;
 import network.mycelium.capsules.wasm.wire.Task;
+import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.metrics.Metrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -200,13 +201,14 @@ class WorkersTest {
     @Test
     void a_full_cache_drops_the_oldest_module(@TempDir Path directory) throws Exception {
         var engine = new Engine(System.getProperty("java.class.path"), "test");
-        try (var cache = new ModuleCache(directory, engine, new Metrics())) {
+        try (var cache = new ModuleCache(directory, engine, AtomicFiles::write, new Metrics())) {
+            Path module = Files.write(directory.resolve("module.wasm"), MODULE);
             Path old = Files.write(directory.resolve("old.zip"), new byte[1 << 20]);
             cache.setMaxBytes(1 << 20);
-            Path compiled = cache.compiled(MODULE);
+            Path compiled = cache.compiled(module);
             assertThat(old).doesNotExist();
             Object inode = Files.getAttribute(compiled, "fileKey");
-            assertThat(Files.getAttribute(cache.compiled(MODULE), "fileKey")).isEqualTo(inode);
+            assertThat(Files.getAttribute(cache.compiled(module), "fileKey")).isEqualTo(inode);
         }
     }
 
@@ -226,6 +228,26 @@ class WorkersTest {
         try (var broken = new TestNode(directory, directory.toString())) {
             assertThatThrownBy(() -> broken.job(MODULE).run()).isInstanceOf(IOException.class);
             assertThat(broken.component.look().problems().getFirst().problem()).contains("exit code 1", "ChildMain");
+        }
+    }
+
+    @Test
+    void a_full_disk_fails_the_run_and_leaves_nothing_until_space_is_free(@TempDir Path directory) throws Exception {
+        try (var small = new TestNode(directory)) {
+            Path modules = directory.resolve("data/modules");
+            List<ProcessHandle> before = ProcessHandle.current().children().toList();
+            small.diskFull = true;
+            assertThatThrownBy(() -> small.job(MODULE).run())
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("No space left");
+            assertThat(small.component.look().problems().getFirst().problem()).contains("No space left");
+            assertThat(modules).isEmptyDirectory();
+            assertThat(ProcessHandle.current().children()).isSubsetOf(before);
+
+            Files.delete(modules);
+            small.diskFull = false;
+            assertThat(small.job(MODULE).run().outcome().out()).hasSize(8);
+            assertThat(small.component.look().problems()).isEmpty();
         }
     }
 }
