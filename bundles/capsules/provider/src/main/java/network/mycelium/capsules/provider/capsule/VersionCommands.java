@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
@@ -24,6 +25,7 @@ import network.mycelium.identity.Member;
 import network.mycelium.ipfs.ContentHolder;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.node.command.Access;
@@ -50,6 +52,8 @@ public final class VersionCommands implements CommandGroup {
     private final ContentStore content;
     private final CapsuleRows rows;
     private final Versions versions;
+    /// Keeps a failed commit from unpinning what another one has just added.
+    private final ReentrantLock committing = new ReentrantLock();
 
     @Activate
     public VersionCommands(@Reference CapsuleComponent component, @Reference ContentStore content) {
@@ -137,7 +141,7 @@ public final class VersionCommands implements CommandGroup {
         return row;
     }
 
-    private Shown commit(Arguments a) throws IOException, CapsuleException {
+    private Shown commit(Arguments a) throws IOException, CapsuleException, InterruptedException {
         List<Capsule> parents = new ArrayList<>();
         for (String id : a.all("--parent")) {
             parents.add(node.named(id));
@@ -152,10 +156,31 @@ public final class VersionCommands implements CommandGroup {
         if (!Files.exists(file)) {
             throw new IOException(file + " does not exist.");
         }
-        versions.check(request);
-        Versions.Committed committed =
-                versions.commit(request, holder(request.name()).add(file));
-        return new Shown(describe(committed), row(committed.version()));
+        committing.lockInterruptibly();
+        try {
+            versions.check(request);
+            Versions.Committed committed = addAndCommit(request, file);
+            return new Shown(describe(committed), row(committed.version()));
+        } finally {
+            committing.unlock();
+        }
+    }
+
+    private Versions.Committed addAndCommit(Versions.Request request, Path file) throws IOException, CapsuleException {
+        ContentHolder holder = holder(request.name());
+        Cid added = holder.add(file);
+        try {
+            return versions.commit(request, added);
+        } catch (CapsuleException refusal) {
+            try {
+                if (!versions.hasContent(request.name(), added)) {
+                    holder.unpin(added);
+                }
+            } catch (IOException e) {
+                refusal.addSuppressed(e);
+            }
+            throw refusal;
+        }
     }
 
     private static String describe(Versions.Committed committed) {

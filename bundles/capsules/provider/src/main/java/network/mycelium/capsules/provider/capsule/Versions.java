@@ -1,7 +1,9 @@
 package network.mycelium.capsules.provider.capsule;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.capsules.Capsule;
@@ -109,6 +111,7 @@ final class Versions {
         if (parents.size() == 1
                 && before.size() == 1
                 && body(before.getFirst()).content().equals(content)) {
+            publish();
             return new Committed(before.getFirst(), false);
         }
         var body = new VersionBody(
@@ -118,7 +121,9 @@ final class Versions {
                 request.contributor(),
                 Status.ACTIVE,
                 request.message());
-        return new Committed(sign(body, parents), true);
+        Capsule version = sign(body, parents);
+        publish();
+        return new Committed(version, true);
     }
 
     private String action(String name, List<Capsule> before, Cid content) {
@@ -127,6 +132,12 @@ final class Versions {
         }
         boolean isOld = node.lineage.producers(content, RESTORE_DEPTH).stream().anyMatch(old -> hasName(old, name));
         return isOld ? "restore" : "update";
+    }
+
+    /// Whether any version of a name has this content, however old.
+    boolean hasContent(String name, Cid content) {
+        Set<Cid> producers = new HashSet<>(node.store.producers(content, Integer.MAX_VALUE));
+        return node.store.versions(name, Integer.MAX_VALUE).stream().anyMatch(producers::contains);
     }
 
     /// Changes the status of each head, so that a forked name can be unlocked and then merged.
@@ -140,14 +151,17 @@ final class Versions {
         if (marked.isEmpty()) {
             throw unknown(name);
         }
+        publish();
         return marked;
     }
 
     private Capsule sign(VersionBody body, List<Capsule> parents) throws CapsuleException {
-        Capsule version =
-                node.capsules.sign(body, parents.stream().map(Capsule::id).toList());
+        return node.capsules.sign(body, parents.stream().map(Capsule::id).toList());
+    }
+
+    /// Also follows a command that changed nothing, because the head may be one that a full disk kept in memory.
+    private void publish() throws CapsuleException {
         node.capsules.sync();
         node.sync.announce();
-        return version;
     }
 }

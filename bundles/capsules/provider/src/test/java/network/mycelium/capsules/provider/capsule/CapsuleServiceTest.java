@@ -30,8 +30,10 @@ import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.CapsuleException.Reason;
 import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.Lineage;
+import network.mycelium.capsules.VersionBody;
 import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.senary.Senary;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import network.mycelium.storage.Blocks;
@@ -291,5 +293,28 @@ class CapsuleServiceTest {
         assertThat(elm.sync.pull(oak.signers.self(), true).received).isEqualTo(1);
         assertThat(elm.capsules.find(capsule.id())).contains(capsule);
         assertThat(elm.look().problems()).isEmpty();
+    }
+
+    @Test
+    void a_store_at_its_quota_warns_refuses_and_keeps_what_it_has() throws Exception {
+        members.quota = 1 << 20;
+        CapsuleNode elm = members.open("elm");
+        List<Capsule> stored = new ArrayList<>();
+        var large = new VersionBody("notes", content("x"), "update", "", VersionBody.Status.ACTIVE, "€".repeat(4096));
+        assertRefused(Reason.STORAGE, () -> {
+            while (stored.size() < 100) {
+                List<Cid> parents =
+                        stored.isEmpty() ? List.of() : List.of(stored.getLast().id());
+                stored.add(elm.capsules.sign(large, parents));
+            }
+        });
+        assertThat(elm.look().problems().toString()).contains("quota.mib");
+
+        members.stop("elm");
+        members.quota = 2 << 20;
+        CapsuleNode larger = members.open("elm");
+        assertThat(larger.lineage.history("notes", 100)).isEqualTo(stored.reversed());
+        larger.capsules.sign(large, List.of(stored.getLast().id()));
+        assertThat(larger.look().problems()).isEmpty();
     }
 }

@@ -54,6 +54,9 @@ final class TestMembers implements AutoCloseable {
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Path directory;
 
+    /// For the stores that open from now on.
+    long quota = QUOTA;
+
     private record Running(CapsuleNode node, MemoryHost host, TestStores stores) {}
 
     TestMembers(Path directory) {
@@ -134,7 +137,7 @@ final class TestMembers implements AutoCloseable {
                 key,
                 identity,
                 disk.apply(stores.stores()),
-                QUOTA,
+                quota,
                 () -> running.values().stream().map(one -> one.host().id()).toList(),
                 () -> new CapsuleSync.Settings(8, Duration.ofHours(1)));
         running.put(name, new Running(node, host, stores));
