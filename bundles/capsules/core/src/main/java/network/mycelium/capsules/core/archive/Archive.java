@@ -23,8 +23,9 @@ import network.mycelium.libp2p.multiformats.Cid;
 /// A `.seigr` archive whose hashes, signatures and links are correct. [Verdict] then judges its signers.
 public final class Archive {
     public static final int MAX_CAPSULES = 20_000;
+    /// The sum of [CapsuleCodec#weight].
+    public static final int MAX_CAPSULE_BYTES = 16 << 20;
 
-    static final int MAX_CAPSULE_BYTES = 16 << 20;
     static final int FORMAT = 1;
     static final String LIMITS = "An archive is limited to 20,000 capsules of 16 MiB in total.";
 
@@ -33,7 +34,7 @@ public final class Archive {
     private final byte[] membership;
     private final boolean hasData;
 
-    /// Reads and checks an archive. Its data passes through in constant memory for each block.
+    /// Reads and checks an archive. It keeps only the CIDs of the data blocks in memory.
     ///
     /// @throws CapsuleException INVALID or MISSING_ANCESTOR
     public static Archive read(InputStream in, SignatureCheck signatures) throws IOException, CapsuleException {
@@ -72,12 +73,11 @@ public final class Archive {
             throws IOException, CapsuleException {
         long bytes = 0;
         for (int i = 0; i < count; i++) {
-            byte[] block = next(car);
-            bytes += block.length;
+            Capsule capsule = CapsuleCodec.verify(next(car), signatures);
+            bytes += CapsuleCodec.weight(capsule);
             if (count > MAX_CAPSULES || bytes > MAX_CAPSULE_BYTES) {
                 throw new CapsuleException(CapsuleException.Reason.INVALID, LIMITS);
             }
-            Capsule capsule = CapsuleCodec.verify(block, signatures);
             CapsuleLinks.check(capsule.body(), capsule.parents(), id -> Optional.ofNullable(capsules.get(id)));
             if (capsules.put(capsule.id(), capsule) != null) {
                 throw new IllegalArgumentException("It contains %s twice".formatted(capsule.id()));

@@ -38,8 +38,7 @@ public final class ArchiveWriter {
                 "capsules", new Ipld.Int(ordered.size()),
                 "membership", new Ipld.Bytes(membership),
                 "data", new Ipld.Bool(data.isPresent()))));
-        long bytes =
-                ordered.stream().mapToLong(capsule -> capsule.encoded().length).sum();
+        long bytes = ordered.stream().mapToLong(CapsuleCodec::weight).sum();
         if (ordered.size() > Archive.MAX_CAPSULES || bytes > Archive.MAX_CAPSULE_BYTES || manifest.length > Block.MAX) {
             throw new IOException("The history is too large. " + Archive.LIMITS);
         }
@@ -49,13 +48,21 @@ public final class ArchiveWriter {
             car.put(new Block(capsule.id(), capsule.encoded()));
         }
         if (data.isPresent()) {
-            var wanted = new WantedBlocks(ordered);
+            writeData(ordered, data.get(), car);
+        }
+    }
+
+    private static void writeData(List<Capsule> capsules, BlockReader data, CarWriter car) throws IOException {
+        try {
+            var wanted = new WantedBlocks(capsules);
             while (!wanted.isEmpty()) {
                 Cid cid = wanted.next();
-                var block = new Block(cid, data.get().read(cid));
+                var block = new Block(cid, data.read(cid));
                 wanted.arrive(block);
                 car.put(block);
             }
+        } catch (IllegalArgumentException e) {
+            throw new IOException("The archive cannot be written: %s. Omit --data.".formatted(e.getMessage()), e);
         }
     }
 }

@@ -15,16 +15,25 @@ import network.mycelium.libp2p.multiformats.Multihash;
 
 /// The data blocks that an archive still lacks. A block is wanted once a capsule or an earlier block refers to it.
 final class WantedBlocks {
-    private final Set<Cid> seen = new HashSet<>();
-    private final LinkedHashSet<Cid> wanted = new LinkedHashSet<>();
+    /// Their CIDs stay in memory.
+    static final int MAX_BLOCKS = 200_000;
+
+    /// Strings have an order, so the sets stay fast even if an archive's links share one hash code.
+    private final Set<String> seen = new HashSet<>();
+
+    private final LinkedHashSet<String> wanted = new LinkedHashSet<>();
 
     WantedBlocks(List<Capsule> capsules) {
         capsules.forEach(capsule -> CapsuleLinks.content(capsule.body()).forEach(this::want));
     }
 
     private void want(Cid cid) {
-        if (seen.add(cid)) {
-            wanted.add(cid);
+        String key = cid.toString();
+        if (seen.add(key)) {
+            wanted.add(key);
+        }
+        if (seen.size() > MAX_BLOCKS) {
+            throw new IllegalArgumentException("Its data exceeds the limit of 200,000 blocks");
         }
     }
 
@@ -33,19 +42,19 @@ final class WantedBlocks {
     }
 
     Cid next() {
-        return wanted.getFirst();
+        return Cid.parse(wanted.getFirst());
     }
 
     /// @throws IllegalArgumentException if the block is not wanted, or does not match its CID
     void arrive(Block block) {
-        if (!wanted.remove(block.cid())) {
+        if (!wanted.remove(block.cid().toString())) {
             throw new IllegalArgumentException("No capsule refers to the block " + block.cid());
         }
         checkHash(block);
         Links.of(block).forEach(this::want);
     }
 
-    static void checkHash(Block block) {
+    private static void checkHash(Block block) {
         Multihash hash = block.cid().hash();
         Multicodec function = Stream.of(Multicodec.SHA2_256, Multicodec.SHA2_512, Multicodec.IDENTITY)
                 .filter(known -> known.code() == hash.code())

@@ -12,6 +12,9 @@ import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleBody;
 import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.JobBody;
+import network.mycelium.capsules.ResultBody;
+import network.mycelium.capsules.VersionBody;
 import network.mycelium.capsules.core.cose.CoseSign1;
 import network.mycelium.ipfs.core.ipld.DagCbor;
 import network.mycelium.ipfs.core.ipld.Ipld;
@@ -34,6 +37,8 @@ public final class CapsuleCodec {
     private static final int BODY_OFFSET = 6;
     /// The block after the body: the key `cose`, the head of its string, and a message of fixed length.
     private static final int TRAILER_BYTES = 5 + 2 + 116;
+    /// The message after the key id: empty headers, no payload, and the signature with its head.
+    private static final int AFTER_KEY_ID = 1 + 1 + 2 + SIGNATURE_BYTES;
 
     private CapsuleCodec() {}
 
@@ -113,17 +118,28 @@ public final class CapsuleCodec {
         var block = new FieldReader("capsule", DagCbor.decode(encoded)).only("body", "cose");
         PeerId signer = signer(block.bytes("cose"));
         refuseFloats(block.get("body", Ipld.class));
-        FieldReader body = block.nested("body");
+        Capsule capsule = read(idOf(encoded), signer, block.nested("body"), encoded);
+        checkParents(capsule.parents());
+        return capsule;
+    }
+
+    /// Decodes a block that has passed [#decode] before. It neither hashes the block nor checks its form again.
+    public static Capsule decodeStored(Cid id, byte[] encoded) {
+        int end = encoded.length - AFTER_KEY_ID;
+        PeerId signer = PeerId.parse(Arrays.copyOfRange(encoded, end - ED25519_ID.length - KEY_BYTES, end));
+        return read(id, signer, new FieldReader("body", DagCbor.decode(payload(encoded))), encoded);
+    }
+
+    private static Capsule read(Cid id, PeerId signer, FieldReader body, byte[] encoded) {
         List<Cid> parents = body.list(
                 "parents",
                 link -> FieldReader.as(link, Ipld.Link.class, "a parent").cid());
-        checkParents(parents);
         var header = new Capsule.Header(
                 body.text("network"),
                 Instant.ofEpochMilli(body.int64("time")),
                 parents,
                 body.optional("previous", body::cid));
-        return new Capsule(idOf(encoded), signer, header, BodyCodec.read(body), encoded);
+        return new Capsule(id, signer, header, BodyCodec.read(body), encoded);
     }
 
     private static PeerId signer(byte[] cose) {
@@ -175,6 +191,23 @@ public final class CapsuleCodec {
         CoseSign1 message = message(encoded);
         return CoseSign1.encode(
                 CoseSign1.eddsaHeaders(message.keyId()), Optional.of(payload(encoded)), message.signature());
+    }
+
+    /// The size of a capsule for limits on memory. An argument can take one byte in the block, but takes an object in
+    /// the heap, so each entry of an action or a job counts 32 bytes more.
+    public static long weight(Capsule capsule) {
+        long entries = switch (capsule.body()) {
+            case JobBody job -> entries(job.action()) + job.inputNames().size();
+            case ResultBody result -> entries(result.action());
+            case VersionBody _, CapsuleBody.Unknown _ -> 0;
+        };
+        return capsule.encoded().length + 32 * entries;
+    }
+
+    private static int entries(Action action) {
+        return action.arguments().size()
+                + action.environment().size()
+                + action.inputs().size();
     }
 
     /// The raw Ed25519 key in a signer's peer id.

@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +24,23 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.Capsules.Standing;
+import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.ResultBody;
+import network.mycelium.capsules.VersionBody;
+import network.mycelium.capsules.VersionBody.Status;
+import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.format.Mutations;
 import network.mycelium.capsules.core.format.TestCapsules;
 import network.mycelium.capsules.core.lineage.Traversal;
+import network.mycelium.ipfs.core.Block;
+import network.mycelium.ipfs.core.car.CarWriter;
+import network.mycelium.ipfs.core.ipld.DagCbor;
+import network.mycelium.ipfs.core.ipld.Ipld;
+import network.mycelium.ipfs.core.ipld.Links;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.testing.Seeds;
@@ -143,5 +154,66 @@ class ArchiveTest {
             chain.add(new Capsule(content("" + i), job.signer(), header, job.body(), new byte[0]));
         }
         assertThat(Traversal.parentsFirst(chain.reversed()).equals(chain)).isTrue();
+    }
+
+    @Test
+    void a_stranger_cannot_lower_the_number_of_required_runners() throws Exception {
+        var easy = new JobBody(ACTION, Optional.empty(), Map.of(), 1, 0, Optional.empty(), 0, "", Map.of());
+        Capsule forgedJob = sign(9, easy);
+        Capsule forged = sign(9, result(forgedJob, "words"), forgedJob);
+        Archive archive = read(write(false, forged, forgedJob, oak, job));
+        Verdict verdict =
+                Verdict.of(archive, NETWORK, peer -> peer.equals(forged.signer()) ? Standing.UNKNOWN : Standing.MEMBER);
+        assertThat(verdict.vouching()).containsExactly(oak.signer());
+        assertThat(verdict.required()).isEqualTo(3);
+        assertThat(Verdict.of(archive, NETWORK, _ -> Standing.MEMBER).required())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void small_capsules_that_would_fill_the_heap_are_refused() throws Exception {
+        List<String> arguments = Collections.nCopies(250_000, "");
+        var action = new Action("wasm", "", ACTION.program(), arguments, Map.of(), Map.of(), ACTION.limits(), "");
+        Capsule first = sign(1, job(action));
+        Capsule second = sign(1, job(action), first);
+        Capsule third = sign(1, job(action), second);
+        assertThatThrownBy(() -> write(false, third, second, first)).hasMessageContaining("16 MiB");
+
+        var out = new ByteArrayOutputStream();
+        var car = new CarWriter(out, List.of(third.id()));
+        byte[] manifest = DagCbor.encode(new Ipld.Fields(Map.of(
+                "seigr", new Ipld.Int(1),
+                "capsules", new Ipld.Int(3),
+                "membership", new Ipld.Bytes(new byte[0]),
+                "data", new Ipld.Bool(false))));
+        for (byte[] block : List.of(manifest, first.encoded(), second.encoded(), third.encoded())) {
+            car.put(new Block(CapsuleCodec.idOf(block), block));
+        }
+        assertThatThrownBy(() -> read(out.toByteArray())).hasMessageContaining("16 MiB");
+    }
+
+    @Test
+    @Tag("slow")
+    void data_with_too_many_blocks_is_refused() {
+        Optional<Cid> next = Optional.empty();
+        for (int block = 0; block <= WantedBlocks.MAX_BLOCKS / 20_000; block++) {
+            List<Ipld> links = new ArrayList<>();
+            next.ifPresent(cid -> links.add(new Ipld.Link(cid)));
+            for (int i = 0; i < 20_000; i++) {
+                links.add(new Ipld.Link(content(block + " " + i)));
+            }
+            byte[] bytes = DagCbor.encode(new Ipld.Items(links));
+            next = Optional.of(CapsuleCodec.idOf(bytes));
+            files.put(next.get(), bytes);
+        }
+        Cid root = next.orElseThrow();
+        var wanted = new WantedBlocks(List.of(sign(1, new VersionBody("x", root, "create", "", Status.ACTIVE, ""))));
+        assertThatThrownBy(() -> {
+                    for (Cid cid = root; ; ) {
+                        wanted.arrive(new Block(cid, files.get(cid)));
+                        cid = Links.of(new Block(cid, files.get(cid))).getFirst();
+                    }
+                })
+                .hasMessageContaining("200,000 blocks");
     }
 }

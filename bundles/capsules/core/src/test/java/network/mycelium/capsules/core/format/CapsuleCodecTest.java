@@ -191,4 +191,15 @@ class CapsuleCodecTest {
                     .isInstanceOf(CapsuleException.class);
         }
     }
+
+    @Test
+    void a_stored_block_decodes_to_the_same_capsule() {
+        Capsule first = TestCapsules.sign(1, TestCapsules.job(TestCapsules.ACTION));
+        for (Capsule capsule : List.of(first, TestCapsules.sign(2, TestCapsules.result(first, "words"), first))) {
+            assertThat(CapsuleCodec.decodeStored(capsule.id(), capsule.encoded()))
+                    .returns(capsule.signer(), Capsule::signer)
+                    .returns(capsule.header(), Capsule::header)
+                    .returns(capsule.body(), Capsule::body);
+        }
+    }
 }

@@ -179,8 +179,8 @@ final class CapsuleService implements Capsules {
         long bytes = 0;
         while (!missing.isEmpty()) {
             for (byte[] encoded : download(List.copyOf(missing), sources, Reason.MISSING_ANCESTOR)) {
-                bytes += encoded.length;
                 Capsule ancestor = authentic(encoded);
+                bytes += CapsuleCodec.weight(ancestor);
                 all.add(ancestor);
                 missing.remove(ancestor.id());
                 want.accept(ancestor);

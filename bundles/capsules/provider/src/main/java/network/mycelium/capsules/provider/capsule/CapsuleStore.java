@@ -174,7 +174,7 @@ final class CapsuleStore {
     /// As [#find], for an id from the index or from a stored capsule's parents. It saves a lookup.
     Optional<Capsule> read(Cid id) {
         try {
-            return blocks.get(id.hash().bytes()).map(CapsuleCodec::decode);
+            return blocks.get(id.hash().bytes()).map(block -> CapsuleCodec.decodeStored(id, block));
         } catch (DamagedException quarantined) {
             // The health check reports it.
             return Optional.empty();

@@ -5,17 +5,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.CapsuleException.Reason;
@@ -26,15 +24,17 @@ import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.core.archive.Archive;
 import network.mycelium.capsules.core.archive.ArchiveWriter;
 import network.mycelium.capsules.core.export.InTotoExport;
+import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.lineage.CapsuleLinks;
 import network.mycelium.capsules.core.lineage.Traversal;
+import network.mycelium.files.Sha256;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// Collects the evidence for one capsule, and writes it in each export format.
 final class Exports {
-    private static final int MAX_SUBJECTS = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
     private static final int MAX_DEPTH = 100;
 
     private final CapsuleNode node;
@@ -47,7 +47,7 @@ final class Exports {
         this.content = content;
         boolean hasOneTask = named.body() instanceof JobBody job && job.each().isEmpty();
         this.root = hasOneTask
-                ? resultsOf(named).stream()
+                ? resultsOf(named)
                         .max(Comparator.comparingInt(result -> vouching(result).size()))
                         .orElse(named)
                 : named;
@@ -57,12 +57,12 @@ final class Exports {
         return root;
     }
 
-    private List<Capsule> resultsOf(Capsule job) {
+    /// The stream reads them on demand.
+    private Stream<Capsule> resultsOf(Capsule job) {
         return node.store.children(job.id(), Archive.MAX_CAPSULES + 1).stream()
                 .flatMap(id -> node.store.find(id).stream())
                 .filter(child -> child.body() instanceof ResultBody result
-                        && result.job().equals(job.id()))
-                .toList();
+                        && result.job().equals(job.id()));
     }
 
     private List<Capsule> vouching(Capsule result) {
@@ -73,23 +73,38 @@ final class Exports {
 
     /// The root, its results or those that agree with it, and all their ancestors. Parents come first.
     List<Capsule> capsules() throws CapsuleException {
-        List<Capsule> all = new ArrayList<>(Origins.agreeing(root, node.lineage));
-        all.addAll(resultsOf(root));
-        Set<Cid> seen = all.stream().map(Capsule::id).collect(Collectors.toCollection(HashSet::new));
-        for (int i = 0; i < all.size(); i++) {
-            if (all.size() > Archive.MAX_CAPSULES) {
-                throw new CapsuleException(
-                        Reason.INVALID,
-                        "The history has more than %d capsules, which is the limit of an export."
-                                .formatted(Archive.MAX_CAPSULES));
-            }
-            for (Cid parent : all.get(i).parents()) {
-                if (seen.add(parent)) {
-                    all.add(node.capsules.fetch(parent, List.of()));
+        var history = new History();
+        for (Capsule agreeing : Origins.agreeing(root, node.lineage)) {
+            history.add(agreeing);
+        }
+        for (var results = resultsOf(root).iterator(); results.hasNext(); ) {
+            history.add(results.next());
+        }
+        for (int i = 0; i < history.capsules.size(); i++) {
+            for (Cid parent : history.capsules.get(i).parents()) {
+                if (!history.ids.contains(parent)) {
+                    history.add(node.capsules.fetch(parent, List.of()));
                 }
             }
         }
-        return Traversal.parentsFirst(all);
+        return Traversal.parentsFirst(history.capsules);
+    }
+
+    /// Capsules in memory, up to the limits of an archive.
+    private static final class History {
+        final List<Capsule> capsules = new ArrayList<>();
+        final Set<Cid> ids = new HashSet<>();
+        private long bytes;
+
+        void add(Capsule capsule) throws CapsuleException {
+            capsules.add(capsule);
+            ids.add(capsule.id());
+            bytes += CapsuleCodec.weight(capsule);
+            if (capsules.size() > Archive.MAX_CAPSULES || bytes > Archive.MAX_CAPSULE_BYTES) {
+                throw new CapsuleException(
+                        Reason.INVALID, "The history exceeds the limit of an export: 20,000 capsules, or 16 MiB.");
+            }
+        }
     }
 
     void writeArchive(List<Capsule> capsules, boolean withData, OutputStream out) throws IOException {
@@ -124,7 +139,7 @@ final class Exports {
         SortedMap<String, String> subjects = new TreeMap<>();
         Outcome outcome = result.outcome();
         if (outcome.output().isPresent()) {
-            addFiles("out", outcome.output().get(), 0, subjects);
+            addFiles("out", outcome.output().get(), 0, 0, subjects);
         }
         // A statement needs a subject, so an empty standard output counts if there is nothing else.
         if (outcome.stdout().isPresent() || subjects.isEmpty()) {
@@ -134,29 +149,33 @@ final class Exports {
                 root, node.capsules.fetch(result.job(), List.of()), vouching, subjects, node.envelopes);
     }
 
-    private void addFiles(String path, Cid directory, int depth, SortedMap<String, String> subjects)
+    /// Directories count too, because a few blocks can repeat one directory without end.
+    ///
+    /// @param listed the entries before this directory
+    /// @return the entries up to its end
+    private int addFiles(String path, Cid directory, int depth, int listed, SortedMap<String, String> subjects)
             throws IOException {
+        int count = listed;
         for (ContentStore.Entry entry : content.list("/ipfs/" + directory)) {
-            if (depth > MAX_DEPTH || subjects.size() >= MAX_SUBJECTS) {
-                throw new IOException("An in-toto statement is limited to %d files, %d directories deep."
-                        .formatted(MAX_SUBJECTS, MAX_DEPTH));
+            if (depth > MAX_DEPTH || ++count > MAX_ENTRIES) {
+                throw new IOException("An in-toto statement is limited to %d files and directories, %d levels deep."
+                        .formatted(MAX_ENTRIES, MAX_DEPTH));
             }
             String name = path + "/" + entry.name();
             switch (entry.type()) {
                 case FILE -> subjects.put(name, sha256(Optional.of(entry.cid())));
-                case DIRECTORY -> addFiles(name, entry.cid(), depth + 1, subjects);
+                case DIRECTORY -> count = addFiles(name, entry.cid(), depth + 1, count, subjects);
                 case SYMLINK -> {}
             }
         }
+        return count;
     }
 
     private String sha256(Optional<Cid> file) throws IOException {
         try (InputStream in = file.isPresent() ? content.open("/ipfs/" + file.get()) : InputStream.nullInputStream()) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.start();
             in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
+            return Sha256.finish(digest);
         }
     }
 }

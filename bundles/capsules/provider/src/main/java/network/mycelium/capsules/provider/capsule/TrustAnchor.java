@@ -1,7 +1,6 @@
 package network.mycelium.capsules.provider.capsule;
 
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,13 +9,12 @@ import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.CapsuleException.Reason;
 import network.mycelium.capsules.Capsules.Standing;
 import network.mycelium.capsules.core.archive.Archive;
+import network.mycelium.files.Sha256;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.libp2p.multiformats.Multihash;
 
 /// The signers that the verifier of an archive trusts: the members of one network, or single keys.
 final class TrustAnchor {
@@ -46,9 +44,7 @@ final class TrustAnchor {
             }
             return new TrustAnchor(local, Optional.empty(), List.of(), keys.isEmpty() ? Set.of(local.self()) : keys);
         }
-        String expected = genesis.map(bytes -> HexFormat.of()
-                        .formatHex(Multihash.digest(Multicodec.SHA2_256, bytes).digest()))
-                .orElseGet(local::network);
+        String expected = genesis.map(Sha256::of).orElseGet(local::network);
         if (expected.isEmpty() || !keys.isEmpty()) {
             throw new CapsuleException(
                     Reason.OTHER_NETWORK,
