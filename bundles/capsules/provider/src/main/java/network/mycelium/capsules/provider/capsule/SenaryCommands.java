@@ -1,9 +1,15 @@
 package network.mycelium.capsules.provider.capsule;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Map;
 import network.mycelium.capsules.core.senary.Senary;
 import network.mycelium.libp2p.PeerId;
@@ -65,10 +71,41 @@ public final class SenaryCommands implements CommandGroup {
             return new Shown("", Map.of("base64", Base64.getEncoder().encodeToString(bytes)));
         }
         try (InputStream in = open(a)) {
-            Senary.decode(in, out);
+            Senary.decode(withoutByteOrderMark(in), out);
         }
         out.flush();
         return null;
+    }
+
+    /// Accepts the encodings of `TextFile`, for a stream of any length. Windows PowerShell redirects to UTF-16.
+    private static InputStream withoutByteOrderMark(InputStream text) throws IOException {
+        var in = new BufferedInputStream(text);
+        in.mark(3);
+        String start = HexFormat.of().formatHex(in.readNBytes(3));
+        if (start.equals("efbbbf")) {
+            return in;
+        }
+        in.reset();
+        if (!start.startsWith("fffe") && !start.startsWith("feff")) {
+            return in;
+        }
+        Reader characters = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_16));
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                return Math.min(characters.read(), 0xff);
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                char[] read = new char[length];
+                int count = characters.read(read);
+                for (int i = 0; i < count; i++) {
+                    buffer[offset + i] = (byte) Math.min(read[i], 0xff);
+                }
+                return count;
+            }
+        };
     }
 
     private static boolean hasId(Arguments a) {

@@ -1,5 +1,8 @@
 package network.mycelium.capsules.provider.capsule;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.mycelium.capsules.provider.capsule.TestMembers.ACTION;
 import static network.mycelium.capsules.provider.capsule.TestMembers.content;
 import static network.mycelium.capsules.provider.capsule.TestMembers.job;
@@ -7,8 +10,10 @@ import static network.mycelium.capsules.provider.capsule.TestMembers.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,5 +175,36 @@ class CapsuleCommandsTest {
                         .get("base64"))
                 .isEqualTo("aGk=");
         assertThat(senary.run("senary", "encode", directory.toString()).err()).contains("is a directory");
+    }
+
+    @Test
+    void senary_decodes_as_editors_and_shells_save_it() throws Exception {
+        Path file = directory.resolve("digits");
+        for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            for (String text : List.of("0323425", "0323425\r\n\r\n", " 032 3425\t\r")) {
+                Files.writeString(file, "\uFEFF" + text, charset);
+                assertThat(senary.run("senary", "decode", file.toString()).out())
+                        .isEqualTo("hi");
+                assertThat(senary.run("senary", "decode", file.toString(), "--json")
+                                .out())
+                        .contains("aGk=");
+            }
+            // The low byte of this letter is the digit 0.
+            Files.writeString(file, "\uFEFF\u0130323425", charset);
+            assertThat(senary.run("senary", "decode", file.toString()).err()).contains("not a digit");
+        }
+    }
+
+    @Test
+    void an_export_stops_loading_at_the_limit() throws Exception {
+        List<String> arguments = Collections.nCopies(250_000, "");
+        var action = new Action("wasm", "", ACTION.program(), arguments, Map.of(), Map.of(), ACTION.limits(), "");
+        List<Cid> last = List.of();
+        for (int i = 0; i < 3; i++) {
+            last = List.of(oak.capsules.sign(job(action, i), last).id());
+        }
+        var exports =
+                new Exports(oak, noContent, oak.capsules.find(last.getFirst()).orElseThrow());
+        assertThatThrownBy(exports::capsules).hasMessageContaining("16 MiB");
     }
 }
