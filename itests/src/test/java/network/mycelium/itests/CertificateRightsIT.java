@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("consensus")
 class CertificateRightsIT {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+    private static final int JOB_LOOKUP = 3;
     private static final List<Access> CERTIFICATES =
             List.of(Access.RESTRICTED, Access.READ_ONLY, Access.LIMITED, Access.STANDARD);
 
@@ -83,6 +84,10 @@ class CertificateRightsIT {
             entry("/mycelium/market/1 offer, request and broker capacity", ask(new byte[0])),
             entry("/mycelium/market-query/1 read offers, rounds and grants", ask(new byte[0])),
             entry("/mycelium/packet/1 send and relay signed packets", tell()),
+            entry(
+                    "/mycelium/job/1 run a task; read and store cached results",
+                    ask(new ProtoWriter().varint(1, JOB_LOOKUP).toBytes())),
+            entry("/mycelium/capsules/1 list and download capsules", ask(new byte[0])),
             entry("/mycelium/images/1 download images", tell()),
             entry("/mycelium/container/1 read a container's log", ask(container("[]"), "access, and")),
             entry(
@@ -173,8 +178,8 @@ class CertificateRightsIT {
             }
         }
         network.amend(List.of(founder), "rule", "trust", "quorum", "--validators", "founder,standard,second,third");
-        for (String component :
-                List.of("bft", "spores", "ipfs", "containers", "ram", "trust", "market", "mesh", "simulate")) {
+        for (String component : List.of(
+                "bft", "spores", "ipfs", "containers", "ram", "trust", "market", "mesh", "simulate", "jobs", "wasm")) {
             founder.send("component", "load", component).ok();
         }
     }
