@@ -123,6 +123,7 @@ public class BundledComponentsIT {
         uses.put("greeter", () -> contains(run("greeter:greet", "Ada"), "Hello, Ada!"));
         uses.put("http", () -> contains(run("http", "status"), port("http")));
         uses.put("ipfs", this::useIpfs);
+        uses.put("jobs", this::useJobs);
         uses.put("market", () -> contains(run("market", "offers"), "(none)"));
         uses.put("maven", this::useMaven);
         uses.put("mdns", this::useMdns);
@@ -132,6 +133,7 @@ public class BundledComponentsIT {
         uses.put("spores", () -> contains(run("spore", "status"), "latent"));
         uses.put("ssh", this::useSsh);
         uses.put("trust", () -> contains(run("trust", "list"), "founder"));
+        uses.put("wasm", () -> contains(run("wasm", "status"), "0 busy"));
         return uses;
     }
 
@@ -175,6 +177,13 @@ public class BundledComponentsIT {
         Path file = Files.writeString(home().resolve("file"), "some content");
         String cid = run("ipfs", "add", file.toString()).replaceAll("(?s).*?\\b(baf\\w+|Qm\\w+).*", "$1");
         contains(run("ipfs", "cat", cid), "some content");
+    }
+
+    private void useJobs() throws Exception {
+        run("job", "list");
+        Path file = Files.writeString(home().resolve("notes.txt"), "a draft");
+        run("lineage", "commit", "notes", file.toString());
+        contains(run("lineage", "list"), "notes");
     }
 
     private void useMaven() throws Exception {

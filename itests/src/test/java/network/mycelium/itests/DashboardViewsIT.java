@@ -42,7 +42,7 @@ class DashboardViewsIT {
                 }
             }
         }
-        assertThat(components).contains("containers", "ram", "ipfs", "bft", "spores", "trust");
+        assertThat(components).contains("containers", "ram", "ipfs", "bft", "spores", "trust", "jobs", "wasm");
     }
 
     private void check(Object value, boolean isPolled) {
