@@ -55,10 +55,11 @@ public interface Capsules {
 
     /// What a signer is to this node's network now.
     enum Standing {
-        /// A member, or this node itself.
+        /// A member with at least standard access, or this node itself.
         MEMBER,
         /// A former member, or a key that its member has replaced.
         REVOKED,
+        /// Not a member, or one whose access is too low to run jobs.
         UNKNOWN
     }
 

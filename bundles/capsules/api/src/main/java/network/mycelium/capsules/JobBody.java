@@ -2,8 +2,11 @@ package network.mycelium.capsules;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// A request to run an action, signed by its submitter. The CID of its capsule is the job's id.
@@ -56,14 +59,19 @@ public record JobBody(
     /// Whether a task of this job can have this action: the job's own, with exactly the inputs that the job leaves
     /// open.
     public boolean permits(Action task) {
-        Action expected = action;
-        for (var input : task.inputs().entrySet()) {
-            if (dependencies.containsKey(input.getKey())
-                    || (each.isPresent() && input.getKey().equals(ITEM))) {
-                expected = expected.withInput(input.getKey(), input.getValue());
-            }
-        }
-        int open = dependencies.size() + (each.isPresent() ? 1 : 0);
-        return expected.equals(task) && task.inputs().size() == action.inputs().size() + open;
+        Set<String> open = new HashSet<>(dependencies.keySet());
+        each.ifPresent(_ -> open.add(ITEM));
+        Map<String, Cid> fixed = new HashMap<>(task.inputs());
+        fixed.keySet().removeAll(open);
+        return task.inputs().keySet().containsAll(open)
+                && action.equals(new Action(
+                        task.kind(),
+                        task.profile(),
+                        task.program(),
+                        task.arguments(),
+                        task.environment(),
+                        fixed,
+                        task.limits(),
+                        task.salt()));
     }
 }

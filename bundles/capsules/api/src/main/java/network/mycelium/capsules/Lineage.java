@@ -6,7 +6,8 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// Queries the links between the capsules on this node. No call uses the network. A thread-safe service.
 ///
-/// A `limit` is the most capsules that a call returns.
+/// A `limit` is the most capsules that a call returns. A call throws `IllegalStateException` if its capsules take more
+/// than 96 MiB.
 @ProviderType
 public interface Lineage {
     /// The capsules that one derives from, nearest first, without itself.

@@ -77,7 +77,10 @@ public final class CapsuleLinks {
         return new CapsuleException(
                 revoked ? CapsuleException.Reason.REVOKED : CapsuleException.Reason.NOT_A_MEMBER,
                 "The capsule %s has a correct signature, but its signer %s %s."
-                        .formatted(capsule.id(), capsule.signer(), revoked ? "was revoked" : "is not a member"));
+                        .formatted(
+                                capsule.id(),
+                                capsule.signer(),
+                                revoked ? "was revoked" : "is not a member with standard access"));
     }
 
     private static CapsuleException invalid(String problem) {

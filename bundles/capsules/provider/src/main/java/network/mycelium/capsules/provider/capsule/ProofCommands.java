@@ -184,7 +184,8 @@ public final class ProofCommands implements CommandGroup {
                 .forEach(peer ->
                         lines.add("The signer %s was revoked, and is not counted.".formatted(anchor.name(peer))));
         verdict.unknown()
-                .forEach(peer -> lines.add("The signer %s is not a member, and is not counted.".formatted(peer)));
+                .forEach(peer -> lines.add("The signer %s is not a member with standard access, and is not counted."
+                        .formatted(anchor.name(peer))));
         return lines.stream().map(TerminalText::line).collect(Collectors.joining("\n"));
     }
 }

@@ -6,6 +6,7 @@ import network.mycelium.identity.Member;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
 
 /// What this node knows about the signers of capsules.
 record Signers(PeerId self, NetworkIdentity identity) {
@@ -20,10 +21,14 @@ record Signers(PeerId self, NetworkIdentity identity) {
 
     /// @param owner the member that has or had the key
     static Capsules.Standing standing(PeerId signer, Optional<Member> owner) {
-        return owner.map(member -> member.revoked() || !member.peer().equals(signer)
-                        ? Capsules.Standing.REVOKED
-                        : Capsules.Standing.MEMBER)
-                .orElse(Capsules.Standing.UNKNOWN);
+        if (owner.filter(member -> member.revoked() || !member.peer().equals(signer))
+                .isPresent()) {
+            return Capsules.Standing.REVOKED;
+        }
+        return owner.filter(member -> member.access().compareTo(Access.STANDARD) >= 0)
+                        .isPresent()
+                ? Capsules.Standing.MEMBER
+                : Capsules.Standing.UNKNOWN;
     }
 
     /// The signer's name, with a remark if it is no longer a member.
@@ -31,7 +36,8 @@ record Signers(PeerId self, NetworkIdentity identity) {
         return switch (standing(signer)) {
             case MEMBER -> name(signer);
             case REVOKED -> name(signer) + " (revoked)";
-            case UNKNOWN -> name(signer) + " (not a member)";
+            case UNKNOWN ->
+                name(signer) + (identity.member(signer).isPresent() ? " (no standard access)" : " (not a member)");
         };
     }
 

@@ -59,7 +59,7 @@ public final class RunCommands implements CommandGroup {
                                         "a path or a CID")
                                 .details("The command prints the program's output and returns its exit code, or 125 if"
                                         + " the job could not run. Ctrl-C cancels the job."
-                                        + " Every member can read the inputs and outputs.")
+                                        + " Every member with standard access can read the inputs and outputs.")
                                 .option(
                                         "--output DIRECTORY",
                                         ValueType.PATH,
@@ -73,7 +73,7 @@ public final class RunCommands implements CommandGroup {
                         RunOptions.declare(
                                         Command.named("submit", "Submit a job whose program and inputs are CIDs"),
                                         "a CID")
-                                .details("The command reads no files, so remote callers can use it."
+                                .details("The command reads no files, so HTTP clients can use it."
                                         + " It returns once the job is queued.")
                                 .answers(JobRows.RESULT)
                                 .example("--image alpine --env LANG=C -- uname -a")

@@ -67,7 +67,7 @@ final class RunOptions {
                 .option(
                         "--fuel N",
                         ValueType.integer(1, Long.MAX_VALUE),
-                        "Wasm instructions of each task. Default: 100 billion")
+                        "Wasm instructions of each task. Default: 10^12")
                 .option(
                         "--max-output SIZE",
                         ValueType.SIZE_MIB.between("1K", "1024G"),

@@ -50,7 +50,7 @@ final class WorkDirectory {
         this.clock = clock;
         ContentTrees.delete(root);
         Files.createDirectories(root);
-        BackupMarks.cache(root);
+        BackupMarks.never(root);
     }
 
     /// A path where nothing is.

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.CapsuleException.Reason;
@@ -173,6 +174,35 @@ class CapsuleServiceTest {
         members.certify("guest", Access.RESTRICTED, false);
         CapsuleNode guest = members.open("guest");
         assertRefused(Reason.NOT_FOUND, () -> guest.capsules.fetch(secret.id(), List.of(oak.signers.self())));
+    }
+
+    @Test
+    void the_signature_of_a_member_without_standard_access_counts_for_nothing() throws Exception {
+        members.certify("guest", Access.LIMITED, false);
+        Capsule signed = members.open("guest").capsules.sign(version("notes", "x"), List.of());
+        assertRefused(Reason.NOT_A_MEMBER, () -> oak.capsules.add(signed.encoded(), List.of()));
+        assertThat(oak.signers.describe(signed.signer())).isEqualTo("guest (no standard access)");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_query_refuses_more_capsules_than_fit_in_memory() throws Exception {
+        var large = new Action(
+                "wasm",
+                "wasi-1",
+                ACTION.program(),
+                List.of("x".repeat(250_000)),
+                Map.of(),
+                Map.of(),
+                Action.Limits.DEFAULT,
+                "");
+        List<Cid> parents = List.of();
+        for (int i = 0; i < 420; i++) {
+            parents = List.of(oak.capsules.sign(job(large, i), parents).id());
+        }
+        Cid last = parents.getFirst();
+        assertThat(oak.lineage.ancestors(last, 100)).hasSize(100);
+        assertThatThrownBy(() -> oak.lineage.ancestors(last, 1000)).hasMessageContaining("more than 96 MiB");
     }
 
     @Test
