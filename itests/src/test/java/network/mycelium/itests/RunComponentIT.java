@@ -106,7 +106,7 @@ class RunComponentIT {
             var submission = new JSONObject(
                     Map.of("words", List.of(add(node, file)), "options", Map.of("input", "book=" + add(node, book()))));
             var reader = HttpAccess.open(node, "dashboard", "read-only");
-            var writer = HttpAccess.open(node, "dashboard", "standard");
+            var writer = HttpAccess.open(node, "dashboard", "full", "--operator");
 
             assertThat(reader.post("/api/v1/job/submit", submission).statusCode())
                     .isEqualTo(403);
