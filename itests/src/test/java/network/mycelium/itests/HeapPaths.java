@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.netbeans.lib.profiler.heap.FieldValue;
 import org.netbeans.lib.profiler.heap.Heap;
 import org.netbeans.lib.profiler.heap.HeapFactory;
@@ -17,7 +18,8 @@ import org.netbeans.lib.profiler.heap.JavaClass;
 final class HeapPaths {
     private HeapPaths() {}
 
-    /// For each loader of a class with a word in its name, the shortest way to it from a root, in one line.
+    /// For each loader of a class with a word in its name, the shortest way to it from a root, in one line. It omits
+    /// a loader that no chain of strong references reaches.
     static List<String> toLoadersOf(Path dump, String word) throws IOException {
         Heap heap = HeapFactory.createHeap(dump.toFile());
         List<JavaClass> classes = new ArrayList<>();
@@ -29,22 +31,22 @@ final class HeapPaths {
                 .map(JavaClass::getClassLoader)
                 .filter(Objects::nonNull)
                 .distinct()
-                .map(loader -> way(heap, loader))
+                .flatMap(loader -> way(heap, loader).stream())
                 .toList();
     }
 
-    private static String way(Heap heap, Instance loader) {
+    private static Optional<String> way(Heap heap, Instance loader) {
         Deque<String> steps = new ArrayDeque<>(List.of(loader.getJavaClass().getName()));
         Instance held = loader;
         while (!held.isGCRoot()) {
             Instance holder = held.getNearestGCRootPointer();
             if (holder == null) {
-                return "no way from a root is in the dump";
+                return Optional.empty();
             }
             steps.addFirst(step(holder, held));
             held = holder;
         }
-        return heap.getGCRoot(held).getKind() + ": " + String.join(" > ", steps);
+        return Optional.of(heap.getGCRoot(held).getKind() + ": " + String.join(" > ", steps));
     }
 
     /// The field that holds, or the class of an array.

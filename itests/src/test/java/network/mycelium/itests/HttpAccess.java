@@ -8,20 +8,19 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
 
 /// The HTTP port of a node, with a token.
 record HttpAccess(URI root, String token) {
     /// @param component `http`, or `dashboard`, which brings it
-    /// @param options further options of `http token new`
-    static HttpAccess open(NodeProcess node, String component, String access, String... options) throws IOException {
+    /// @param access a level, or `operator` for a token that may also sign
+    static HttpAccess open(NodeProcess node, String component, String access) throws IOException {
         node.send("node", "config", "network.mycelium.http", "port=0").ok();
         node.send("component", "load", component).ok();
-        var words = Stream.concat(
-                Stream.of("http", "token", "new", access, "--access", access, "--json"), Stream.of(options));
-        var token = new JSONObject(node.send(words.toArray(String[]::new)).ok().out());
+        String right = access.equals("operator") ? "--operator" : "--access=" + access;
+        var token = new JSONObject(
+                node.send("http", "token", "new", access, right, "--json").ok().out());
         String port = await().ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> Files.readString(node.home.resolve("run/http-port")), text -> !text.isEmpty());
         return new HttpAccess(URI.create("http://127.0.0.1:" + port.strip()), token.getString("token"));

@@ -7,15 +7,18 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.testkit.NodeProcess;
-import org.awaitility.core.ConditionTimeoutException;
 
 /// What the JVM of a node holds, as the JDK's own tool sees it from outside.
 final class JvmContent {
     private static final Pattern TOTAL = Pattern.compile("Total\\s+\\d+\\s+(\\d+)");
+    /// A heap dump is slow, and most classes are gone before this time.
+    private static final Duration BEFORE_INSPECTION = Duration.ofSeconds(10);
 
     private JvmContent() {}
 
@@ -44,27 +47,35 @@ final class JvmContent {
         }
     }
 
-    /// Waits until there are no [#traces] of a word.
+    /// Waits until there are no [#traces] of a word, except classes that only soft references keep. The JDK caches
+    /// method handles in those, and drops them after minutes or when it needs the memory.
     ///
     /// @throws AssertionError if some stay. It says what holds them, for such a leak may not come again.
-    static void awaitGone(NodeProcess node, String word) throws IOException, InterruptedException {
-        try {
-            await().atMost(SOON).untilAsserted(() -> {
-                // Classes go with a full collection.
-                heap(node);
-                assertThat(traces(node, word)).isEmpty();
-            });
-        } catch (ConditionTimeoutException e) {
-            throw new AssertionError(
-                    "%s stays on %s: %s%n%s"
-                            .formatted(word, node.home.getFileName(), holders(node, word), e.getMessage()),
-                    e);
-        }
+    static void awaitGone(NodeProcess node, String word) {
+        Instant inspection = Instant.now().plus(BEFORE_INSPECTION);
+        await().alias("%s stays on %s".formatted(word, node.home.getFileName()))
+                .atMost(SOON)
+                .untilAsserted(() -> {
+                    // Classes go with a full collection.
+                    heap(node);
+                    List<String> traces = traces(node, word);
+                    if (traces.isEmpty() || Instant.now().isBefore(inspection)) {
+                        assertThat(traces).isEmpty();
+                    } else {
+                        assertThat(traces).as("threads").allMatch(line -> line.contains("|--"));
+                        assertThat(holders(node, word))
+                                .as("holders of %s", traces)
+                                .isEmpty();
+                    }
+                });
     }
 
     /// The shortest ways from the roots of the heap to the classes with a word in their names, one for each loader.
     private static List<String> holders(NodeProcess node, String word) throws IOException, InterruptedException {
-        Path dump = node.home.resolveSibling(node.pid() + ".hprof").toAbsolutePath();
+        // The reader keeps an index beside the dump, so each has a directory of its own.
+        Path dump = Files.createTempDirectory(node.home.getParent(), "heap")
+                .resolve("heap.hprof")
+                .toAbsolutePath();
         node.jcmd("GC.heap_dump -overwrite " + dump);
         return HeapPaths.toLoadersOf(dump, word);
     }

@@ -42,7 +42,6 @@ class MarketDashboardIT {
             browser.open(HttpAccess.open(user, "dashboard", "read-only").dashboard());
             browser.awaitValue("document.querySelectorAll('#mesh .graph .node').length", 2);
             browser.awaitText("Weakest term", "512 MiB", "384 MiB", "granted");
-            browser.picture(Path.of("/tmp/market.png"));
         }
     }
 }

@@ -106,7 +106,7 @@ class RunComponentIT {
             var submission = new JSONObject(
                     Map.of("words", List.of(add(node, file)), "options", Map.of("input", "book=" + add(node, book()))));
             var reader = HttpAccess.open(node, "dashboard", "read-only");
-            var writer = HttpAccess.open(node, "dashboard", "full", "--operator");
+            var writer = HttpAccess.open(node, "dashboard", "operator");
 
             assertThat(reader.post("/api/v1/job/submit", submission).statusCode())
                     .isEqualTo(403);
@@ -117,7 +117,9 @@ class RunComponentIT {
                     new JSONObject(writer.post("/api/v1/job/submit", submission).body()).getString("id");
             assertThat(new JSONObject(reader.get("/api/v1/job/wait?word=" + job).body()).getString("state"))
                     .isEqualTo("succeeded");
-            assertThat(reader.get("/api/v1/job/logs?word=" + job).body()).contains("3 words");
+            assertThat(writer.post("/api/v1/job/logs", new JSONObject(Map.of("words", List.of(job))))
+                            .body())
+                    .contains("3 words");
 
             browser.open(reader.dashboard());
             browser.awaitValue("document.querySelectorAll('#job-queue tbody tr').length", 1);
