@@ -35,6 +35,9 @@ final class TaskRun {
     Phase phase = Phase.SEALED;
     boolean started;
 
+    /// Attempts that ended without a result, and have no successor yet.
+    int lostAttempts;
+
     /// When a quorum of commitments stops waiting for the others.
     long revealAt = Long.MAX_VALUE;
 
@@ -85,9 +88,14 @@ final class TaskRun {
         if (job.excluded.isEmpty() && refused.isEmpty()) {
             return false;
         }
+        return refused.contains(self) || attempts.size() + possibleCandidates(runners, self) < quorum();
+    }
+
+    /// The members that could join, with those that are unreachable now.
+    long possibleCandidates(Runners runners, PeerId self) {
         Set<PeerId> members = runners.all(job.spec.shape(), self);
         members.addAll(job.expected);
-        return refused.contains(self) || attempts.size() + candidates(members, self) < quorum();
+        return candidates(members, self);
     }
 
     private long candidates(Set<PeerId> members, PeerId self) {

@@ -57,6 +57,11 @@ final class Verification {
         attempts.put(attempt.id, attempt);
         task.attempts.add(attempt);
         markStarted(task);
+        if (task.lostAttempts > 0) {
+            task.lostAttempts--;
+            ports.note(
+                    task.job.spec.id(), "%sRunning again on %s.".formatted(task.label(), ports.name(attempt.runner)));
+        }
         boolean sealed = task.phase == TaskRun.Phase.SEALED && task.job.spec.verify() > 1;
         ports.start(new SchedulerPorts.Assignment(
                 attempt.id, task.job.spec.id(), task.spec, attempt.runner, slot.grant, sealed));
@@ -148,6 +153,7 @@ final class Verification {
     private void withdraw(Attempt attempt, long now) {
         TaskRun task = attempt.task;
         close(attempt, now);
+        task.lostAttempts++;
         if (task.phase == TaskRun.Phase.COLLECTING) {
             restart(task, now);
         } else if (task.phase != TaskRun.Phase.SEALED && !attempt.runner.equals(self)) {
@@ -231,7 +237,10 @@ final class Verification {
         boolean confirmed = winners.stream().anyMatch(vote -> vote.runner().equals(self));
         boolean tooFew = votes.size() < task.quorum();
         boolean disputed = votes.size() == task.votesAtMismatch && !confirmed;
-        if (!votes.isEmpty() && (tooFew || disputed) && task.hasCandidate(runners.get(), self)) {
+        // A member that returns can still settle a dispute that would otherwise fail the task.
+        boolean undecided =
+                disputed && !tooFew && winners.isEmpty() && task.possibleCandidates(runners.get(), self) > 0;
+        if (undecided || (!votes.isEmpty() && (tooFew || disputed) && task.hasCandidate(runners.get(), self))) {
             task.phase = TaskRun.Phase.EXTRA;
         } else if (tooFew) {
             restart(task, now);
