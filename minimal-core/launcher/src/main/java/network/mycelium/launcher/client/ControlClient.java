@@ -59,6 +59,12 @@ public final class ControlClient {
 
     private static final List<String> BACKUP = List.of("node", "backup");
 
+    /// Bits of a file's mode.
+    private static final int FILE_TYPE = 0xf000;
+
+    private static final int PIPE = 0x1000;
+    private static final int SOCKET = 0xc000;
+
     private ControlClient() {}
 
     public static int run(Path home, List<String> given) throws LaunchException, IOException {
@@ -284,7 +290,11 @@ public final class ControlClient {
                     case 1 -> write(System.out, data);
                     case 2 -> write(System.err, data);
                     case 3 -> {
-                        return new Answer(ByteBuffer.wrap(data).getInt(), hasBegun);
+                        int exit = ByteBuffer.wrap(data).getInt();
+                        if (exit == ExitCode.OK) {
+                            requireWrittenOutput();
+                        }
+                        return new Answer(exit, hasBegun);
                     }
                     case 6 -> {
                         if (length == 0) {
@@ -298,6 +308,18 @@ public final class ControlClient {
             }
         } catch (EOFException e) {
             throw new IOException("the node went away before the answer was complete", e);
+        }
+    }
+
+    /// A reader that closes its pipe, as `head` does, wants no more. Any other failed write has lost output.
+    private static void requireWrittenOutput() throws LaunchException, IOException {
+        if (System.out.checkError()) {
+            int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE;
+            if (type != PIPE && type != SOCKET) {
+                throw new LaunchException(
+                        ExitCode.FAILED,
+                        "The command succeeded, but its output could not be written. Check the free disk space.");
+            }
         }
     }
 
