@@ -73,6 +73,15 @@ class CommandLineIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"up", "init", "join", "run"})
+    void the_first_commands_have_help_without_a_node(String command) throws Exception {
+        Result result = run(ForeignPeers.checkout().resolve("mycelium"), command, "--help");
+
+        assertThat(result.exit()).as(result.output()).isZero();
+        assertThat(result.output()).contains("Usage:", command);
+    }
+
     @Test
     void checkout_and_distribution_tell_the_same_version() throws Exception {
         Result checkout = run(ForeignPeers.checkout().resolve("mycelium"), "--version");
