@@ -57,9 +57,10 @@ class ComposePageIT {
 
             int lost = network.holders("db.shop").contains(2) ? 1 : 2;
             assertThat(network.holders("app.shop")).contains(lost);
+            // A request that is on the node at this moment fails. The first of these precede the detection.
+            network.cutPower(lost);
             try (var first = requests(laptop, network.host(0));
                     var second = requests(laptop, network.host(NODES - lost))) {
-                network.cutPower(lost);
                 for (String service : List.of("app.shop", "proxy.shop")) {
                     await().atMost(SOON.multipliedBy(2))
                             .untilAsserted(() -> assertThat(network.holders(service))
