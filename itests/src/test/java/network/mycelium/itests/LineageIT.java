@@ -111,7 +111,8 @@ class LineageIT {
         assertThat(out(founder, "lineage", "of", path("result/sub dir/zählung.json")))
                 .isEqualTo("zählung.json <- count.wasm on elm, founder, oak <- books/ (added by founder)");
         assertThat(out(founder, "lineage", "of", path("result"))).startsWith("result/ <- count.wasm");
-        assertThat(error(founder, "lineage", "of", write("other", "other"))).contains("No capsule on this node names");
+        assertThat(error(founder, "lineage", "of", write("other", "other")))
+                .contains("No task or version on this node produced");
         assertThat(error(founder, "lineage", "of", path("absent"))).contains("does not exist");
         assertThat(rows(founder, "lineage", "descendants", job)).hasSize(3);
         assertThat(out(founder, "lineage", "descendants", job, "--limit", "2")).contains("Only the first 2");

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.NodeProcess.Answer;
 import network.mycelium.testkit.TestNetwork;
@@ -81,6 +82,23 @@ class RunIT {
         return client;
     }
 
+    /// @param script in which `m` is the node's command
+    private int shell(NodeProcess node, String script) throws IOException, InterruptedException {
+        var command = new ProcessBuilder(
+                "bash",
+                "-o",
+                "pipefail",
+                "-c",
+                "m() { \"$0\" \"$@\"; }; " + script,
+                NodeProcess.dist().resolve("mycelium").toString());
+        command.environment()
+                .putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "MYCELIUM_HOME", node.home.toString()));
+        return command.directory(temp.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
     private static void awaitLatest(NodeProcess node, String state) {
         await().until(() ->
                 rows(node, "job", "list").getFirst().getString("state").equals(state));
@@ -121,6 +139,24 @@ class RunIT {
             assertThat(count(node, "--input", "counts=job:" + each).ok().out()).endsWith(" words\n");
             assertThat(node.send("job", "logs", each).ok().out()).isEqualTo("3 words\n2 words\n");
             assertThat(node.send("job", "replay", each).ok().out()).contains("the same outcome");
+
+            assertThat(node.send(
+                                    "job",
+                                    "why",
+                                    rows(node, "job", "tasks", each).getFirst().getString("result"))
+                            .err())
+                    .contains("is a result. Give the ID of its job");
+            node.send("job", "export", each, path("each.seigr")).ok();
+            assertThat(node.send("job", "verify", path("each.seigr")).ok().out())
+                    .contains("results of 2 tasks, of which 0 failed");
+            node.send("lineage", "commit", "library", path("books")).ok();
+            assertThat(node.send("lineage", "of", path("books/first book")).ok().out())
+                    .contains("of library");
+            assertThat(shell(
+                            node,
+                            "m senary encode loop.wasm | m senary decode | cmp - loop.wasm && m node status | true"))
+                    .isZero();
+            assertThat(shell(node, "m node status >/dev/full")).isOne();
 
             Answer limited = node.send("job", "run", path("loop.wasm"), "--fuel", "1000000");
             assertThat(limited.exit()).isEqualTo(137);

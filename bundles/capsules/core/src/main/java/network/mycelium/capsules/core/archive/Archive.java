@@ -39,9 +39,17 @@ public final class Archive {
     /// @throws CapsuleException INVALID or MISSING_ANCESTOR
     public static Archive read(InputStream in, SignatureCheck signatures) throws IOException, CapsuleException {
         try {
-            return new Archive(new CarReader(in), signatures);
+            return new Archive(open(in), signatures);
         } catch (IllegalArgumentException e) {
             throw new CapsuleException(CapsuleException.Reason.INVALID, "Invalid archive: " + e.getMessage() + ".", e);
+        }
+    }
+
+    private static CarReader open(InputStream in) throws IOException {
+        try {
+            return new CarReader(in);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("It is not a .seigr file of `job export`, or its header is damaged", e);
         }
     }
 

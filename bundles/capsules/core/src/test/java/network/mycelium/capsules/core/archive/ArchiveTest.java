@@ -97,6 +97,20 @@ class ArchiveTest {
     }
 
     @Test
+    void the_archive_of_a_job_counts_the_members_that_agree_on_each_task() throws Exception {
+        Capsule liar = sign(4, result(job, "lies"), job);
+        assertThat(JobResults.of(read(write(false, job, liar, oak, elm)), _ -> Standing.MEMBER))
+                .isEqualTo(new JobResults(1, 0, List.of(oak.signer(), elm.signer())));
+        assertThat(JobResults.of(read(write(false, job, oak)), _ -> Standing.REVOKED))
+                .isEqualTo(new JobResults(0, 0, List.of()));
+    }
+
+    @Test
+    void another_kind_of_file_is_named_as_such() {
+        assertThatThrownBy(() -> read(CapsuleCodec.toCose(oak))).hasMessageContaining("not a .seigr file");
+    }
+
+    @Test
     void a_missing_ancestor_is_refused() {
         assertRefused("The ancestor %s is missing".formatted(job.id()), oak, elm);
     }

@@ -29,7 +29,8 @@ final class CapsuleIds {
                 .toList();
         if (matches.isEmpty()) {
             throw new CapsuleException(
-                    Reason.NOT_FOUND, "No capsule on this node matches %s. Give the full id.".formatted(text));
+                    Reason.NOT_FOUND,
+                    "No capsule on this node matches %s. See `job list`, or give the full id.".formatted(text));
         }
         if (matches.size() > 1) {
             throw new CapsuleException(

@@ -132,7 +132,7 @@ public final class LineageCommands implements CommandGroup {
         if (steps.isEmpty()) {
             throw new CommandException(
                     1,
-                    "No capsule on this node names %s (%s). It was changed, or no job or version produced it."
+                    "No task or version on this node produced %s (%s). It was changed, or has another source."
                             .formatted(name, target));
         }
         String text = steps.stream().map(step -> TerminalText.line(step.text())).collect(Collectors.joining("\n"));

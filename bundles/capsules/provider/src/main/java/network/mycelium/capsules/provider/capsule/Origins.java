@@ -77,7 +77,10 @@ final class Origins {
     List<Step> trace(String name, Cid target) throws IOException {
         List<Capsule> producers = new ArrayList<>(node.lineage.producers(target, MAX_PRODUCERS));
         if (producers.stream().noneMatch(capsule -> capsule.body() instanceof ResultBody)) {
-            containingResult(target).ifPresent(producers::add);
+            containing(target, ResultBody.class).ifPresent(producers::add);
+        }
+        if (producers.isEmpty()) {
+            containing(target, VersionBody.class).ifPresent(producers::add);
         }
         List<Step> steps = new ArrayList<>();
         Set<Cid> seen = new HashSet<>();
@@ -126,15 +129,15 @@ final class Origins {
         return new Step(subject.name(), subject.content(), capsule, job.name(), signers, inputs);
     }
 
-    /// The latest result whose output contains a file. Only outputs on this node are searched.
-    private Optional<Capsule> containingResult(Cid file) throws IOException {
+    /// The latest capsule of a kind whose product contains a file. Only content on this node is searched.
+    private Optional<Capsule> containing(Cid file, Class<? extends CapsuleBody> kind) throws IOException {
         Set<Cid> searched = new HashSet<>();
         for (var capsules = node.store.newest(SEARCHED).iterator(); capsules.hasNext(); ) {
             Capsule capsule = capsules.next();
-            Optional<Cid> output = capsule.body(ResultBody.class)
-                    .flatMap(result -> result.outcome().output());
-            if (output.isPresent() && contains(output.get(), file, searched)) {
-                return Optional.of(capsule);
+            for (Cid product : capsule.body(kind).map(CapsuleLinks::products).orElse(List.of())) {
+                if (contains(product, file, searched)) {
+                    return Optional.of(capsule);
+                }
             }
         }
         return Optional.empty();

@@ -19,8 +19,10 @@ import java.util.stream.Collectors;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.Capsules;
+import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.core.archive.Archive;
+import network.mycelium.capsules.core.archive.JobResults;
 import network.mycelium.capsules.core.archive.Verdict;
 import network.mycelium.capsules.core.export.ProvExport;
 import network.mycelium.capsules.core.format.CapsuleCodec;
@@ -81,7 +83,7 @@ public final class ProofCommands implements CommandGroup {
                                 .option("--genesis FILE", ValueType.PATH, "The network to trust. Default: this node's")
                                 .option("--signer PEER...", "A peer id to trust in an archive without a network")
                                 .answers("{root, kind, capsules:integer, network?, signers:texts, required:integer,"
-                                        + " revoked:texts, unknown:texts, data:flag}")
+                                        + " tasks:integer?, failed:integer?, revoked:texts, unknown:texts, data:flag}")
                                 .example("proof.seigr --genesis genesis.bin")
                                 .runs(this::verify))
                 .topic(CapsuleRows.TOPIC);
@@ -151,15 +153,33 @@ public final class ProofCommands implements CommandGroup {
         data.put("kind", archive.root().body().kind());
         data.put("capsules", archive.capsules().size());
         data.put("network", anchor.network().map(Network::id));
-        data.put("signers", verdict.vouching().stream().map(anchor::name).toList());
-        data.put("required", verdict.required());
+        Optional<JobBody> job = archive.root().body(JobBody.class);
+        Optional<JobResults> results = job.map(_ -> JobResults.of(archive, anchor::standing));
+        // For a job, scripts compare the runners of its results, and not its submitter.
+        List<PeerId> signers = results.map(JobResults::fewestSigners).orElse(verdict.vouching());
+        data.put("signers", signers.stream().map(anchor::name).toList());
+        data.put("required", job.map(JobBody::verify).orElse(verdict.required()));
+        data.put("tasks", results.map(JobResults::tasks));
+        data.put("failed", results.map(JobResults::failed));
         data.put("revoked", verdict.revoked().stream().map(PeerId::toString).toList());
         data.put("unknown", verdict.unknown().stream().map(PeerId::toString).toList());
         data.put("data", archive.hasData());
-        return new Shown(report(archive, verdict, anchor), data);
+        return new Shown(report(archive, verdict, anchor, results), data);
     }
 
-    private static String report(Archive archive, Verdict verdict, TrustAnchor anchor) {
+    private static String describe(JobResults results, JobBody job) {
+        if (results.tasks() == 0) {
+            return "The archive has no result of the job.";
+        }
+        return "It has results of %s, of which %d failed. Each has %d or more agreeing signers; the job asked for %d."
+                .formatted(
+                        count(results.tasks(), "task"),
+                        results.failed(),
+                        results.fewestSigners().size(),
+                        job.verify());
+    }
+
+    private static String report(Archive archive, Verdict verdict, TrustAnchor anchor, Optional<JobResults> results) {
         int signers = verdict.vouching().size();
         String who = anchor.network()
                 .map(network -> "%s of \"%s\"".formatted(count(signers, "member"), network.name()))
@@ -172,6 +192,8 @@ public final class ProofCommands implements CommandGroup {
                         who,
                         signers > 1 ? "same " : "",
                         archive.root().body().kind()));
+        results.ifPresent(found ->
+                lines.add(describe(found, archive.root().body(JobBody.class).orElseThrow())));
         if (signers < verdict.required()) {
             lines.add("The job asked for %d runners.".formatted(verdict.required()));
         }

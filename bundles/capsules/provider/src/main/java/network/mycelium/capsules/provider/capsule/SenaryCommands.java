@@ -5,6 +5,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.node.command.ValueType;
+import network.mycelium.node.login.CallerStreams;
 import org.osgi.service.component.annotations.Component;
 
 /// The commands that convert between bytes and base 6.
@@ -70,10 +72,12 @@ public final class SenaryCommands implements CommandGroup {
             byte[] bytes = Senary.decode(a.textOf(file(a), 4 * MAX_JSON_INPUT));
             return new Shown("", Map.of("base64", Base64.getEncoder().encodeToString(bytes)));
         }
+        // The command's own stream escapes control characters.
+        OutputStream bytes = a.input() instanceof CallerStreams caller ? caller.out() : out;
         try (InputStream in = open(a)) {
-            Senary.decode(withoutByteOrderMark(in), out);
+            Senary.decode(withoutByteOrderMark(in), bytes);
         }
-        out.flush();
+        bytes.flush();
         return null;
     }
 
@@ -127,7 +131,7 @@ public final class SenaryCommands implements CommandGroup {
         try {
             return id.startsWith("1") ? PeerId.parse(id).bytes() : Cid.parse(id).bytes();
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Invalid id \"%s\": expected a CID or a peer id.".formatted(id), e);
+            throw new IllegalArgumentException("Invalid id \"%s\": expected a whole CID or peer id.".formatted(id), e);
         }
     }
 

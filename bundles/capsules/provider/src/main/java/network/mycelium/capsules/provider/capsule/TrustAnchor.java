@@ -55,8 +55,12 @@ final class TrustAnchor {
         if (!proven.network().id().equals(expected)) {
             throw new CapsuleException(
                     Reason.OTHER_NETWORK,
-                    "The archive belongs to another network, whose id is %s."
-                            .formatted(proven.network().id()));
+                    "The archive belongs to another network, whose id is %s.%s"
+                            .formatted(
+                                    proven.network().id(),
+                                    genesis.isPresent()
+                                            ? " Check that --genesis names a file that `network genesis` wrote there."
+                                            : " Name its genesis document with --genesis."));
         }
         return new TrustAnchor(local, Optional.of(proven.network()), proven.members(), Set.of());
     }

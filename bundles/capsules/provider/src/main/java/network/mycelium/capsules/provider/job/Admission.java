@@ -161,9 +161,12 @@ final class Admission {
             }
         }
         ContentStore.Entry entry = services.content().stat(ContentTrees.path(module));
-        if (entry.type() != ContentStore.Entry.Type.FILE || entry.bytes() > TaskExecutor.MAX_PROGRAM_BYTES) {
+        if (entry.type() != ContentStore.Entry.Type.FILE) {
+            throw new ProgramException("It is not a file: expected a Wasm module.");
+        }
+        if (entry.bytes() > TaskExecutor.MAX_PROGRAM_BYTES) {
             throw new ProgramException(
-                    "It is not a file of at most %s.".formatted(Sizes.text(TaskExecutor.MAX_PROGRAM_BYTES)));
+                    "It has %s, which is too large for a module.".formatted(Sizes.text(entry.bytes())));
         }
         try (RunnerLoader.Use use = loader.use(Program.WASM);
                 WorkDirectory.Inputs files = work.inputs(TaskExecutor.MAX_PROGRAM_BYTES)) {

@@ -331,7 +331,7 @@ public final class JobCommands implements CommandGroup {
     private Shown remove(Arguments a, PrintStream out)
             throws JobException, CapsuleException, IOException, CommandException {
         Cid id = id(a);
-        String name = TerminalText.line(node.queue.get(id).body.name());
+        String name = TerminalText.line(node.queue.removable(id).body.name());
         Confirmation.require(
                 "The inputs and outputs of %s may be lost, unless they are pinned elsewhere.".formatted(name), a, out);
         node.queue.remove(id);

@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.Capsules;
+import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.core.job.TaskSpec;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.job.JobRequest;
@@ -101,9 +102,16 @@ final class JobQueue implements Jobs {
     }
 
     QueuedJob get(Cid id) throws JobException {
-        return store.stored(id)
-                .orElseThrow(() ->
-                        new JobException("This node has no job %s. See `job list`.".formatted(Capsules.brief(id))));
+        return store.stored(id).orElseThrow(() -> unknown(id));
+    }
+
+    private JobException unknown(Cid id) {
+        return new JobException(services.capsules()
+                .find(id)
+                .flatMap(capsule -> capsule.body(ResultBody.class))
+                .map(result -> "%s is a result. Give the ID of its job, %s."
+                        .formatted(Capsules.brief(id), Capsules.brief(result.job())))
+                .orElse("This node has no job %s. See `job list`.".formatted(Capsules.brief(id))));
     }
 
     int openJobs() {
@@ -320,12 +328,16 @@ final class JobQueue implements Jobs {
 
     @Override
     public void remove(Cid id) throws JobException {
+        store.discard(removable(id));
+        store.log.flush();
+    }
+
+    QueuedJob removable(Cid id) throws JobException {
         QueuedJob job = get(id);
         if (job.isOpen() || store.needed().contains(id)) {
             throw new JobException("Job %s is open, or an open job reads its output. Cancel that job first."
                     .formatted(Capsules.brief(id)));
         }
-        store.discard(job);
-        store.log.flush();
+        return job;
     }
 }

@@ -64,7 +64,7 @@ public final class RunCommands implements CommandGroup {
                                         "--output DIRECTORY",
                                         ValueType.PATH,
                                         "Write the files of /out to this new directory")
-                                .option("--detach|-d", "Return once the job is queued")
+                                .option("--detach", "Return once the job is queued")
                                 .localOnly()
                                 .answers(JobRows.RESULT)
                                 .example("count.wasm --input books/ --verify 3 --output result/ -- /in/books")

@@ -67,7 +67,7 @@ final class RunOptions {
                 .option(
                         "--fuel N",
                         ValueType.integer(1, Long.MAX_VALUE),
-                        "Wasm instructions of each task. Default: 10^12")
+                        "Wasm instructions of each task. Default: 1000000000000")
                 .option(
                         "--max-output SIZE",
                         ValueType.SIZE_MIB.between("1K", "1024G"),
@@ -142,6 +142,9 @@ final class RunOptions {
     private void checkCombination(boolean image, List<String> words) throws JobException {
         if (!image && words.isEmpty()) {
             throw new UsageException("Missing argument PROGRAM, or the option --image.");
+        }
+        if (!image && words.getFirst().startsWith("-") && file(words.getFirst()).isEmpty()) {
+            throw new UsageException("Unknown option %s. Options have two dashes.".formatted(words.getFirst()));
         }
         if (given.has("--cache") && given.has("--no-cache")) {
             throw new UsageException("--cache and --no-cache exclude each other.");

@@ -47,14 +47,22 @@ final class RunnerDirectory {
 
     /// The other live members that run this component and may take part.
     List<PeerId> peers() {
-        Optional<Presence> presence = services.current().presence();
+        return announced().filter(this::isAlive).toList();
+    }
+
+    private boolean isAlive(PeerId peer) {
+        return services.current()
+                .presence()
+                .filter(presence -> presence.state(peer) == Presence.State.ALIVE)
+                .isPresent();
+    }
+
+    private Stream<PeerId> announced() {
         return services.current().director().stream()
                 .flatMap(director -> director.nodes().stream())
                 .filter(report -> report.status().containsKey(STATUS_LINE))
                 .map(report -> PeerId.parse(report.peer()))
-                .filter(peer -> !peer.equals(services.self()) && services.hasAccess(peer, Access.STANDARD))
-                .filter(peer -> presence.isPresent() && presence.get().state(peer) == Presence.State.ALIVE)
-                .toList();
+                .filter(peer -> !peer.equals(services.self()) && services.hasAccess(peer, Access.STANDARD));
     }
 
     boolean isTrusted(PeerId peer) {
@@ -95,12 +103,15 @@ final class RunnerDirectory {
     /// This node first. Does not use the network.
     List<Candidate> candidates() {
         Map<PeerId, OfferStatus> known = services.current().market().isPresent() ? offers.byProvider() : Map.of();
-        return Stream.concat(Stream.of(services.self()), peers().stream())
+        return Stream.concat(Stream.of(services.self()), announced())
                 .map(peer -> candidate(peer, known.get(peer)))
                 .toList();
     }
 
     private Candidate candidate(PeerId peer, OfferStatus offer) {
+        if (!peer.equals(services.self()) && !isAlive(peer)) {
+            return new Candidate(peer, Capacity.NONE, "unreachable");
+        }
         if (offer == null) {
             return new Candidate(peer, Capacity.NONE, "shares nothing");
         }
