@@ -155,7 +155,7 @@ class CapsuleCommandsTest {
             assertThat(digits).matches("[0-5]+");
             assertThat(senary.run("senary", "decode", "--id", digits).out()).isEqualToIgnoringNewLines(id);
         }
-        assertThat(senary.run("senary", "encode", "--id", "notes").err()).contains("expected a CID or a peer id");
+        assertThat(senary.run("senary", "encode", "--id", "notes").err()).contains("expected a whole CID or peer id");
         assertThat(senary.run("senary", "decode", "--id", "0323425").err()).contains("neither a CID nor a peer id");
         assertThat(senary.run("senary", "decode", "file", "--id", "0000").err()).contains("either");
     }
