@@ -37,6 +37,9 @@ public final class Assembler {
             "spores",
             "wasm");
 
+    /// The core's bundles that contain large libraries. Packing them would slow the boot.
+    private static final String TRIMMED = "(h2|libp2p|storage|shell|component\\.director)-[0-9].*";
+
     private Assembler() {}
 
     /// @param args staged jars, target directory, the `mycelium` script, `jvm.options`, the version, the script
@@ -51,7 +54,7 @@ public final class Assembler {
         Files.writeString(dist.resolve(HomeFormat.FILE), HomeFormat.CURRENT + "\n");
         Files.write(dist.resolve("core/00-core/build"), output(args[5]));
         try (Stream<Path> jars = Files.walk(dist.resolve("core"))) {
-            for (Path jar : jars.filter(file -> file.getFileName().toString().matches("(h2|libp2p)-[0-9].*"))
+            for (Path jar : jars.filter(file -> file.getFileName().toString().matches(TRIMMED))
                     .toList()) {
                 JarTrimmer.trim(jar);
             }

@@ -11,7 +11,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
-/// Leaves out of a library what a node never uses, which would only be stored, and hashed at each boot. Everything else
+/// Leaves out of a library the classes that a node never uses, and the names of local variables. Everything else
 /// stays as it is; the same input gives the same bytes.
 final class JarTrimmer {
     /// H2's web console, its full text search, and its texts in other languages than English.
@@ -55,6 +55,9 @@ final class JarTrimmer {
 
     private static byte[] content(String name, InputStream in) throws IOException {
         byte[] content = in.readAllBytes();
+        if (name.endsWith(".class")) {
+            return LocalVariableStripper.strip(content);
+        }
         return name.equals(H2_RESOURCES) ? trim(content) : content;
     }
 }
