@@ -167,7 +167,8 @@ public class BundledComponentsIT {
             uses().get(name).run();
             run("component", "unload", name);
             await(name + " and all that it leased are gone", () -> bundleIds().equals(core));
-            assertEquals(List.of(), manager.components());
+            // The manager forgets a component after it has uninstalled the bundles.
+            await(name + " is no longer listed", () -> manager.components().isEmpty());
         }
     }
 
