@@ -11,6 +11,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.zip.CRC32;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -30,6 +31,7 @@ final class ClassPacker {
             if (jar.getEntry(CLASSES) != null) {
                 return;
             }
+            out.setLevel(Deflater.BEST_COMPRESSION);
             var manifest = new Manifest(jar.getManifest());
             Attributes headers = manifest.getMainAttributes();
             headers.putValue(CLASS_PATH, Objects.requireNonNullElse(headers.getValue(CLASS_PATH), ".") + "," + CLASSES);
