@@ -167,7 +167,7 @@ class VerificationTest {
             network.member("elm").behaviour = Behaviour.values()[random.nextInt(Behaviour.values().length)];
             for (String name : names) {
                 network.member(name).cpus = 1 + random.nextInt(3);
-                network.member(name).runMillis = 1 + random.nextInt(500);
+                network.member(name).runMillis = 1L + random.nextInt(500);
                 long at = random.nextInt(3_000_000);
                 network.time.after(at, () -> {
                     switch (random.nextInt(6)) {

@@ -87,13 +87,10 @@ final class RunnerLoader implements AutoCloseable {
         String component = COMPONENTS.get(kind);
         CompletableFuture<Lease> lease;
         synchronized (this) {
-            CompletableFuture<Lease> earlier = leases.get(kind);
-            lease = earlier != null && !earlier.isDone()
-                    ? earlier
-                    : services.components().acquireLater(component, "jobs");
-            leases.put(kind, lease);
-            if (earlier != null && !earlier.equals(lease)) {
-                release(earlier);
+            lease = leases.get(kind);
+            if (lease == null || lease.isDone()) {
+                lease = services.components().acquireLater(component, "jobs");
+                Optional.ofNullable(leases.put(kind, lease)).ifPresent(RunnerLoader::release);
             }
         }
         try {
