@@ -45,7 +45,7 @@ final class JobPlanner {
     void hold(JobBody job, ContentPins.Holding holding) throws JobException, InterruptedException {
         for (Cid cid : CapsuleLinks.content(job)) {
             try {
-                if (holders(cid).isEmpty() || services.content().has(cid)) {
+                if (services.content().has(cid) || holders(cid).isEmpty()) {
                     holding.pin(cid);
                 }
             } catch (IOException e) {

@@ -191,7 +191,9 @@ final class JobQueue implements Jobs {
 
     private JobEnd run(QueuedJob job) throws JobException, IOException, CapsuleException, InterruptedException {
         // A crash can lose a capsule that the queue has.
-        services.capsules().add(job.capsule.encoded(), List.of());
+        if (services.capsules().find(job.id()).isEmpty()) {
+            services.capsules().add(job.capsule.encoded(), List.of());
+        }
         Map<String, QueuedJob> dependencies = awaitDependencies(job);
         int size = job.body.each().isPresent()
                 ? planner.items(job.body.each().get()).size()

@@ -36,6 +36,11 @@ final class RunnerDirectory {
     private volatile long scoresReadAt = System.nanoTime();
     private volatile Offers offers = new Offers(Map.of(), System.nanoTime() - FRESH.toNanos());
 
+    /// Cached, because each job would otherwise read the reports of all members twice.
+    private volatile Announced announced = new Announced(List.of(), System.nanoTime() - FRESH.toNanos());
+
+    private record Announced(List<PeerId> peers, long readAt) {}
+
     private record Offers(Map<PeerId, OfferStatus> byProvider, long readAt) {}
 
     /// @param problem why it gets no task; empty if it does
@@ -58,11 +63,20 @@ final class RunnerDirectory {
     }
 
     private Stream<PeerId> announced() {
-        return services.current().director().stream()
+        if (System.nanoTime() - announced.readAt() >= FRESH.toNanos()) {
+            readAnnouncements();
+        }
+        return announced.peers().stream().filter(peer -> services.hasAccess(peer, Access.STANDARD));
+    }
+
+    private void readAnnouncements() {
+        List<PeerId> peers = services.current().director().stream()
                 .flatMap(director -> director.nodes().stream())
                 .filter(report -> report.status().containsKey(STATUS_LINE))
                 .map(report -> PeerId.parse(report.peer()))
-                .filter(peer -> !peer.equals(services.self()) && services.hasAccess(peer, Access.STANDARD));
+                .filter(peer -> !peer.equals(services.self()))
+                .toList();
+        announced = new Announced(peers, System.nanoTime());
     }
 
     boolean isTrusted(PeerId peer) {
@@ -87,6 +101,7 @@ final class RunnerDirectory {
 
     /// Fetches the offers from the broker. The earlier ones stay if it does not respond.
     void readOffers() {
+        readAnnouncements();
         Map<PeerId, OfferStatus> read = new HashMap<>();
         Optional<Market> market = services.current().market();
         try {
