@@ -34,10 +34,13 @@ public final class Secrets {
         String hidden = TICKET.matcher(StoredValues.hide(text)).replaceAll("mycelium$1-...");
         hidden = PEM.matcher(hidden).replaceAll("(private key)");
         hidden = USER_INFO.matcher(hidden).replaceAll("$1:...@");
-        hidden = PARAMETER.matcher(hidden).replaceAll("$1...");
-        hidden = QUOTED.matcher(hidden).replaceAll("$1$2...");
-        hidden = QUOTED_VALUE.matcher(hidden).replaceAll("$1$2...");
-        hidden = SETTING.matcher(hidden).replaceAll("$1...");
+        // These patterns are slow on long words, and each needs an equals sign.
+        if (hidden.contains("=")) {
+            hidden = PARAMETER.matcher(hidden).replaceAll("$1...");
+            hidden = QUOTED.matcher(hidden).replaceAll("$1$2...");
+            hidden = QUOTED_VALUE.matcher(hidden).replaceAll("$1$2...");
+            hidden = SETTING.matcher(hidden).replaceAll("$1...");
+        }
         return OPTION.matcher(hidden).replaceAll("$1...");
     }
 
