@@ -218,6 +218,16 @@ public final class HostilePeer implements AutoCloseable {
         }
     }
 
+    /// Waits for the next frame of one stream that has data. The node may open its own streams at any time.
+    public Frame receiveData(int stream) throws IOException {
+        while (true) {
+            Frame frame = receiveData();
+            if (frame.stream() == stream) {
+                return frame;
+            }
+        }
+    }
+
     /// Waits for the node's question who this is, and answers it by that message of identify.
     public void identify(byte[] message) throws IOException {
         int asked = receiveData().stream();

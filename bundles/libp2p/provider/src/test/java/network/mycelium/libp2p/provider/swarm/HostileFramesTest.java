@@ -35,7 +35,7 @@ class HostileFramesTest {
                 peer.send(open(1, Ping.PROTOCOL, BYTES));
                 assertThat(peer.read(1, Ping.PROTOCOL, 32)).isEqualTo(BYTES);
                 peer.send(data(HostilePeer.FIN, 1, BYTES));
-                assertThat(peer.receive().data()).isEqualTo(BYTES);
+                assertThat(peer.receiveData(1).data()).isEqualTo(BYTES);
             }
         }
     }

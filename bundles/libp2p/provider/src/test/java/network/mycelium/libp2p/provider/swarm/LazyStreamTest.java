@@ -94,12 +94,7 @@ class LazyStreamTest {
 
     /// The first bytes of the stream that the node opened with that one.
     private static byte[] first(HostilePeer peer, int stream) throws IOException {
-        while (true) {
-            HostilePeer.Frame frame = peer.receive();
-            if (frame.stream() == stream && frame.data().length > 0) {
-                return frame.data();
-            }
-        }
+        return peer.receiveData(stream).data();
     }
 
     @Test
