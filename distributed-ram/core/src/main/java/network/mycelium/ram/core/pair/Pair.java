@@ -47,6 +47,8 @@ public final class Pair {
     private static final long TRIPS = 6;
     /// The other is never given more time than that.
     private static final long MOST_PATIENCE = 1_000_000;
+    /// After a pause of this side. If each pause restarted a long timeout, a busy host would get the fence too late.
+    private static final long MOST_LISTENING = 1_000_000;
 
     private enum State {
         TOGETHER,
@@ -186,7 +188,8 @@ public final class Pair {
     }
 
     private boolean isSilent(long now) {
-        return now - Math.max(answered, awake) >= Math.max(patience, Math.min(TRIPS * trip, MOST_PATIENCE));
+        long timeout = Math.max(patience, Math.min(TRIPS * trip, MOST_PATIENCE));
+        return now - answered >= timeout && now - awake >= Math.min(timeout, MOST_LISTENING);
     }
 
     /// The other asks.
