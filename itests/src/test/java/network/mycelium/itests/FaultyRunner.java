@@ -32,7 +32,7 @@ final class FaultyRunner {
                     Path home = Path.of(context.getProperty("mycelium.home"));
                     String fault = Files.readString(home.resolve("fault"));
                     if (fault.equals("hang")) {
-                        Thread.sleep(Long.MAX_VALUE);
+                        new java.util.concurrent.CountDownLatch(1).await();
                     } else if (fault.equals("forge")) {
                         out.write('1');
                     }
