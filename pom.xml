@@ -91,6 +91,12 @@
     <module>bundles/capsules/core</module>
     <module>bundles/capsules/provider</module>
     <module>bundles/capsules/wasm</module>
+    <module>bundles/telemetry/api</module>
+    <module>bundles/telemetry/core</module>
+    <module>bundles/telemetry/provider</module>
+    <module>bundles/telemetry/mqtt</module>
+    <module>bundles/telemetry/mail</module>
+    <module>bundles/telemetry/models</module>
     <module>bundles/greeter/api</module>
     <module>bundles/greeter/provider</module>
     <module>itests/kit</module>
@@ -154,6 +160,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><version>${project.version}</version></dependency>

@@ -74,6 +74,11 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>jobs</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>wasm</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>telemetry</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>mqtt</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>mail</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>models</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

@@ -1,0 +1,2 @@
+/// The component `mail`.
+package network.mycelium.telemetry.mail;

@@ -1,0 +1,2 @@
+/// The component `models`.
+package network.mycelium.telemetry.models;

@@ -1,0 +1,2 @@
+/// The component `mqtt`.
+package network.mycelium.telemetry.mqtt;
