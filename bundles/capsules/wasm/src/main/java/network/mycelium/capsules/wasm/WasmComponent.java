@@ -31,6 +31,7 @@ import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.node.metrics.Metrics;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.support.loop.LoopClock;
+import network.mycelium.support.process.ProcessPool;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -134,7 +135,7 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
     }
 
     private Shown status() throws IOException {
-        WorkerPool.Counts workers = pool.counts();
+        ProcessPool.Counts workers = pool.counts();
         List<ModuleCache.Entry> modules = cache.entries();
         long bytes = modules.stream().mapToLong(ModuleCache.Entry::bytes).sum();
         Map<String, Object> data = new LinkedHashMap<>();
@@ -146,7 +147,7 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
         return new Shown("Workers: " + describe(workers) + "\n" + compiled, data);
     }
 
-    private static String describe(WorkerPool.Counts workers) {
+    private static String describe(ProcessPool.Counts workers) {
         return workers.busy() + " busy, " + workers.idle() + " idle";
     }
 

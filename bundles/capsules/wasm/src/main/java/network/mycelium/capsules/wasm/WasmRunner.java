@@ -17,7 +17,6 @@ import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
-import network.mycelium.capsules.wasm.WorkerPool.Worker;
 import network.mycelium.capsules.wasm.wire.Ending;
 import network.mycelium.capsules.wasm.wire.Frames;
 import network.mycelium.capsules.wasm.wire.Task;
@@ -105,11 +104,11 @@ final class WasmRunner implements JobRunner {
         if (!files.inputsFit()) {
             return Results.inputsTooLarge(limits);
         }
-        Worker worker = worker(request);
+        ChildProcess worker = worker(request);
         boolean reusable = false;
         long start = System.nanoTime();
         try {
-            Ending ending = worker.process.exchange(limits.time(), (in, out) -> {
+            Ending ending = worker.exchange(limits.time(), (in, out) -> {
                 task.write(out);
                 files.sendInputs(out);
                 out.flush();
@@ -120,7 +119,7 @@ final class WasmRunner implements JobRunner {
             reusable = result.reproducible();
             return result;
         } catch (TimeoutException _) {
-            Duration cpuTime = worker.process.cpuTime().minus(worker.reportedCpu);
+            Duration cpuTime = worker.cpuTime().minus(worker.reportedCpu);
             Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
             return Results.timedOut(limits, cpuTime.isNegative() ? Duration.ZERO : cpuTime, elapsed);
         } finally {
@@ -173,16 +172,16 @@ final class WasmRunner implements JobRunner {
         return Ending.read(in);
     }
 
-    private Worker worker(RunRequest request) throws ProgramException, IOException, InterruptedException {
+    private ChildProcess worker(RunRequest request) throws ProgramException, IOException, InterruptedException {
         var key = new WorkerPool.Key(request.reuseKey(), request.limits().memoryBytes());
-        Optional<Worker> warm = pool.takeIdle(key);
+        Optional<ChildProcess> warm = pool.takeIdle(key);
         if (warm.isPresent()) {
             return warm.get();
         }
         Path module = file(request.program());
         long size = ModuleCache.size(module);
         try {
-            Worker worker = startWorker(key, module, size);
+            ChildProcess worker = startWorker(key, module, size);
             startFailure = Optional.empty();
             return worker;
         } catch (IOException e) {
@@ -192,7 +191,7 @@ final class WasmRunner implements JobRunner {
     }
 
     /// The compiled module may be damaged or evicted, so a second attempt compiles it again.
-    private Worker startWorker(WorkerPool.Key key, Path module, long size)
+    private ChildProcess startWorker(WorkerPool.Key key, Path module, long size)
             throws ProgramException, IOException, InterruptedException {
         Path compiled = cache.compiled(module);
         try {
@@ -206,11 +205,11 @@ final class WasmRunner implements JobRunner {
         }
     }
 
-    private Worker awaitReady(Worker worker) throws ProgramException, IOException, InterruptedException {
+    private ChildProcess awaitReady(ChildProcess worker) throws ProgramException, IOException, InterruptedException {
         starts.add();
         boolean ready = false;
         try {
-            ready = worker.process.exchange(START_TIMEOUT, (in, _) -> in.readUnsignedByte() == Frames.READY);
+            ready = worker.exchange(START_TIMEOUT, (in, _) -> in.readUnsignedByte() == Frames.READY);
             if (!ready) {
                 throw new IOException("The Wasm worker sent an unknown greeting.");
             }
