@@ -7,8 +7,9 @@ import network.mycelium.capsules.JobBody;
 
 /// A job, and how this node runs it.
 ///
-/// @param body its action has the kind `wasm` with the profile [#WASI], or the kind `image` with [#OCI]. Its
-///     dependencies are jobs of this node. Each point of priority counts as one minute of waiting
+/// @param body its action has the kind `wasm` with the profile [#WASI], the kind `image` with [#OCI], or the kind
+///     of another runner on this node. Its dependencies are jobs of this node. Each point of priority counts as one
+///     minute of waiting
 /// @param cache whether an earlier result can replace a run
 /// @param grant the ID of a market request of this node, in whose grant all tasks run
 public record JobRequest(JobBody body, boolean cache, Optional<String> grant) {

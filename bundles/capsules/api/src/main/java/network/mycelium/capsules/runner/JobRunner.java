@@ -20,7 +20,7 @@ public interface JobRunner {
 
     /// Checks a program without running it.
     ///
-    /// @return the program in a form that cannot change: an image with its digest, or the same module
+    /// @return the program in a form that cannot change: an image with its digest, or the same file
     /// @throws ProgramException if no node could run the program
     /// @throws IOException if this node could not check it
     Program check(Program program) throws ProgramException, IOException, InterruptedException;

@@ -2,6 +2,7 @@ package network.mycelium.capsules.runner;
 
 import java.nio.file.Path;
 import java.util.Objects;
+import network.mycelium.libp2p.multiformats.Cid;
 
 /// What a [JobRunner] runs.
 public sealed interface Program {
@@ -11,7 +12,7 @@ public sealed interface Program {
     /// The kind of a [ContainerImage].
     String IMAGE = "image";
 
-    /// [#WASM] or [#IMAGE].
+    /// [#WASM], [#IMAGE], or the kind of a [Content].
     String kind();
 
     /// A WASI preview 1 command.
@@ -41,6 +42,22 @@ public sealed interface Program {
         @Override
         public String kind() {
             return IMAGE;
+        }
+    }
+
+    /// A file of any further kind, such as `onnx`. A node runs such a kind only while a [JobRunner] for it is
+    /// registered: no job loads its component.
+    ///
+    /// @param profile the version of the runner's rules. The runner refuses one that it does not know
+    /// @param id the CID of the file
+    /// @since 1.1
+    record Content(String kind, String profile, Cid id, Path file) implements Program {
+        /// Refuses null.
+        public Content {
+            Objects.requireNonNull(kind, "kind");
+            Objects.requireNonNull(profile, "profile");
+            Objects.requireNonNull(id, "id");
+            Objects.requireNonNull(file, "file");
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleBody;
 import network.mycelium.capsules.Capsules;
@@ -126,6 +127,9 @@ final class Origins {
                     : "from job " + Capsules.brief(dependency);
             inputs.add("%s (%s)".formatted(label, origin));
         });
+        if (result.action().program() instanceof Action.Executable(Cid program)) {
+            open.add(new Subject(job.name(), program, node.lineage.producers(program, MAX_PRODUCERS)));
+        }
         return new Step(subject.name(), subject.content(), capsule, job.name(), signers, inputs);
     }
 

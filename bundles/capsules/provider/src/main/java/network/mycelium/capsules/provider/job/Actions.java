@@ -1,5 +1,6 @@
 package network.mycelium.capsules.provider.job;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,11 +48,25 @@ final class Actions {
         return action.program() instanceof Action.Image;
     }
 
-    /// Whether this release knows the action's kind and profile.
+    /// Only a differing Wasm result proves a fault of its runner.
+    static boolean isWasm(Action action) {
+        return action.kind().equals(Program.WASM);
+    }
+
+    /// What a runner gets for an action whose program is a file.
+    static Program program(Action action, Cid content, Path file) {
+        return isWasm(action)
+                ? new Program.WasmModule(file)
+                : new Program.Content(action.kind(), action.profile(), content, file);
+    }
+
+    /// Whether the action's profile and program fit its kind. The runner of a further kind judges its own profiles.
     static boolean isSupported(Action action) {
-        return isImage(action)
-                ? action.kind().equals(Program.IMAGE) && action.profile().equals(JobRequest.OCI)
-                : action.kind().equals(Program.WASM) && action.profile().equals(JobRequest.WASI);
+        return switch (action.kind()) {
+            case Program.IMAGE -> isImage(action) && action.profile().equals(JobRequest.OCI);
+            case Program.WASM -> !isImage(action) && action.profile().equals(JobRequest.WASI);
+            default -> !isImage(action);
+        };
     }
 
     static List<Cid> content(Outcome outcome) {

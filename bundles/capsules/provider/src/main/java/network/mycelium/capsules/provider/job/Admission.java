@@ -135,7 +135,7 @@ final class Admission {
         try {
             return switch (action.program()) {
                 case Action.Executable(Cid module) -> {
-                    checkModule(module);
+                    checkFile(action, module);
                     yield action.program();
                 }
                 case Action.Image(String reference) ->
@@ -154,26 +154,29 @@ final class Admission {
         }
     }
 
-    private void checkModule(Cid module) throws TaskFailure, ProgramException, IOException, InterruptedException {
+    private void checkFile(Action action, Cid module)
+            throws TaskFailure, ProgramException, IOException, InterruptedException {
+        // The verdict of another runner may change, and that runner may be gone.
+        boolean wasm = Actions.isWasm(action);
         synchronized (checked) {
-            if (checked.contains(module)) {
+            if (wasm && checked.contains(module)) {
                 return;
             }
         }
         ContentStore.Entry entry = services.content().stat(ContentTrees.path(module));
         if (entry.type() != ContentStore.Entry.Type.FILE) {
-            throw new ProgramException("It is not a file: expected a Wasm module.");
+            throw new ProgramException(wasm ? "It is not a file: expected a Wasm module." : "It is not a file.");
         }
         if (entry.bytes() > TaskExecutor.MAX_PROGRAM_BYTES) {
             throw new ProgramException(
                     "It has %s, which is too large for a module.".formatted(Sizes.text(entry.bytes())));
         }
-        try (RunnerLoader.Use use = loader.use(Program.WASM);
+        try (RunnerLoader.Use use = loader.use(action.kind());
                 WorkDirectory.Inputs files = work.inputs(TaskExecutor.MAX_PROGRAM_BYTES)) {
-            use.runner.check(new Program.WasmModule(files.get(module, true)));
+            use.runner.check(Actions.program(action, module, files.get(module, true)));
         }
         synchronized (checked) {
-            if (checked.add(module) && checked.size() > REMEMBERED_MODULES) {
+            if (wasm && checked.add(module) && checked.size() > REMEMBERED_MODULES) {
                 checked.removeFirst();
             }
         }

@@ -81,7 +81,7 @@ final class Dispatcher implements AutoCloseable {
         directory.refreshOffers();
         Runners runners = directory.runners();
         var spec = new JobSpec(
-                job.id(), job.shape(), job.body.verify(), job.body.priority(), !Actions.isImage(job.body.action()));
+                job.id(), job.shape(), job.body.verify(), job.body.priority(), Actions.isWasm(job.body.action()));
         synchronized (this) {
             jobs.put(job.id(), new Scheduled(job, plan, ended));
             scheduler.runners(runners);

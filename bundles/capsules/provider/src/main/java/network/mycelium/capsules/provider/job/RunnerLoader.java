@@ -15,7 +15,7 @@ import network.mycelium.capsules.runner.JobRunner;
 import network.mycelium.capsules.runner.Program;
 import network.mycelium.component.Lease;
 
-/// Finds the [JobRunner] of a kind, and loads its component if necessary. Thread-safe.
+/// Finds the [JobRunner] of a kind, and loads the component of a built-in kind if necessary. Thread-safe.
 final class RunnerLoader implements AutoCloseable {
     /// Longer than a Wasm worker stays warm.
     static final Duration LINGER = Duration.ofMinutes(2);
@@ -85,6 +85,11 @@ final class RunnerLoader implements AutoCloseable {
 
     private JobRunner load(String kind) throws TaskFailure, InterruptedException {
         String component = COMPONENTS.get(kind);
+        if (component == null) {
+            // A submitter must not choose which component a member loads.
+            throw new TaskFailure(
+                    FailureKind.DECLINED, "No loaded component runs programs of the kind \"%s\".".formatted(kind));
+        }
         CompletableFuture<Lease> lease;
         synchronized (this) {
             lease = leases.get(kind);

@@ -168,7 +168,7 @@ final class TaskExecutor {
                     var out = new OutputSpool(stdout, OutputSink.Channel.STDOUT, sink);
                     var error = new OutputSpool(stderr, OutputSink.Channel.STDERR, sink)) {
                 Program program = switch (action.program()) {
-                    case Action.Executable(Cid module) -> new Program.WasmModule(code.get(module, true));
+                    case Action.Executable(Cid module) -> Actions.program(action, module, code.get(module, true));
                     case Action.Image(String reference) -> new Program.ContainerImage(reference);
                 };
                 Map<String, Path> inputs = new HashMap<>();

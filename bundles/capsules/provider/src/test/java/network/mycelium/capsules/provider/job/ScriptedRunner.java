@@ -51,6 +51,12 @@ final class ScriptedRunner implements JobRunner {
         if (program instanceof Program.ContainerImage(String reference)) {
             return new Program.ContainerImage(reference + "@sha256:00");
         }
+        if (program instanceof Program.Content content) {
+            if (!content.profile().equals("script-1")) {
+                throw new ProgramException("The profile is unknown.");
+            }
+            return program;
+        }
         if (!Files.readString(((Program.WasmModule) program).file()).startsWith("module")) {
             throw new ProgramException("It is not a Wasm module.");
         }

@@ -171,6 +171,7 @@ final class TestJobNetwork implements AutoCloseable {
         final PeerId id;
         final ScriptedRunner wasm = new ScriptedRunner(Program.WASM);
         final ScriptedRunner images = new ScriptedRunner(Program.IMAGE);
+        final List<JobRunner> runners = new CopyOnWriteArrayList<>(List.of(wasm, images));
         final MemoryHost host;
         final IpfsNode content;
         final JobNode jobs;
@@ -284,7 +285,7 @@ final class TestJobNetwork implements AutoCloseable {
 
         @Override
         public List<JobRunner> runners() {
-            return List.of(wasm, images);
+            return runners;
         }
 
         @Override
