@@ -1,6 +1,6 @@
 import { defineConfig } from 'vite';
 
-/** One script, one style sheet, no source of anything elsewhere. */
+/** One script and one style sheet, and another pair that the first chart loads. Nothing comes from elsewhere. */
 export default defineConfig({
   root: 'src/main/web',
   base: './',

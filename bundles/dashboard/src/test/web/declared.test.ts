@@ -55,6 +55,7 @@ test('a graph has each link once, and marks a node without links', () => {
 
 test('a template takes only own fields, and expands no value again', () => {
   assert.equal(fill('{a} {b c}{constructor}{none}', { a: '{b c}$&', 'b c': [1, 2] }), '{b c}$& 1, 2');
+  assert.equal(fill('{a.b} {c.d} {e.f}', { a: { b: 1 }, 'c.d': 2, c: { d: 3 }, e: null }), '1 2 ');
 });
 
 test('values are formatted by their type, also if a member sent another type', () => {

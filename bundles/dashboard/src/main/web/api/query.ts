@@ -16,7 +16,7 @@ export class Query {
 
   constructor(
     private readonly client: Pick<Client, 'get'>, readonly path: string, private readonly words: string[],
-    private readonly seconds: number,
+    private readonly seconds: number, private readonly options: Record<string, string | boolean> = {},
   ) {}
 
   /** Makes the next poll send a request. */
@@ -33,7 +33,7 @@ export class Query {
     this.due = now + 1000 * this.seconds;
     const [text, problem] = [this.text, this.problem];
     try {
-      const response = await this.client.get(this.path, this.words);
+      const response = await this.client.get(this.path, this.words, this.options);
       const value: unknown = response === text ? this.value : JSON.parse(response);
       Object.assign(this, { text: response, value, problem: '', status: 0, at: performance.now() });
     } catch (error) {

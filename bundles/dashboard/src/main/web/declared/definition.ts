@@ -6,7 +6,7 @@ export interface SectionDefinition {
   actions?: ActionDefinition[];
 }
 
-export type Part = FactsPart | TablePart | UsagePart | LogPart | GraphPart | DagPart;
+export type Part = FactsPart | TablePart | UsagePart | LogPart | GraphPart | DagPart | ChartPart;
 export interface FactsPart { show: 'facts'; source: SourceDefinition; fields: Field[] }
 export interface TablePart {
   show: 'table'; source: SourceDefinition; fields: Field[]; title?: string; empty?: string; limit?: number;
@@ -21,10 +21,14 @@ export interface DagPart {
   show: 'dag'; source: SourceDefinition; id: string; parents: string; label: string; detail?: string; link?: string;
   warn?: Test; limit?: number; empty?: string;
 }
+export interface ChartPart {
+  show: 'chart'; source: SourceDefinition; title: string; label?: string; unit?: string; min?: number; max?: number;
+  empty?: string; input?: { name: string; label: string; hint?: string };
+}
 
-export interface SourceDefinition {
-  command?: string[]; status?: string; seconds?: number; optional?: boolean;
-  each?: { command: string[]; field: string };
+export interface Polled { command?: string[]; options?: Record<string, string>; rows?: string }
+export interface SourceDefinition extends Polled {
+  status?: string; seconds?: number; optional?: boolean; each?: Polled & { field: string };
 }
 
 const TYPES = ['text', 'word', 'code', 'id', 'number', 'bytes', 'time', 'seconds', 'ratio', 'quota'] as const;
@@ -55,6 +59,7 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
 const isName = (value: unknown): boolean => typeof value === 'string' && /^[a-z][a-z0-9-]*$/.test(value);
 const text = expect('a string', (value) => typeof value === 'string');
 const flag = expect('true or false', (value) => typeof value === 'boolean');
+const number = expect('a number', (value) => typeof value === 'number');
 const positive = expect('a number of at least 1', (value) => typeof value === 'number' && value >= 1);
 const name = expect('lowercase letters, digits and hyphens', isName);
 const oneOf = (...all: readonly unknown[]): Check => expect(all.join(' or '), (value) => all.includes(value));
@@ -92,7 +97,10 @@ const actions = list(object({ label: text, title: text, command }, {
   options, confirm: text, dryRun: test,
   inputs: list(object({ name, label: text }, { value: text, hint: text, required: flag })),
 }));
-const polled = object({ command }, { seconds: positive, optional: flag, each: object({ command, field: text }) });
+const polled = object({ command }, {
+  options, rows: text, seconds: positive, optional: flag,
+  each: object({ command, field: text }, { options, rows: text }),
+});
 const source: Check = (value, at) =>
   (isObject(value) && 'status' in value ? object({ status: text }) : polled)(value, at);
 const PARTS: Record<string, Check> = {
@@ -103,6 +111,10 @@ const PARTS: Record<string, Check> = {
   graph: object({ show: text, source, name: text, links: text }, { group: text }),
   dag: object({ show: text, source, id: text, parents: text, label: text },
     { detail: text, link: name, warn: test, limit: positive, empty: text }),
+  chart: object({ show: text, source: polled, title: text }, {
+    label: text, unit: text, min: number, max: number, empty: text,
+    input: object({ name, label: text }, { hint: text }),
+  }),
 };
 const part: Check = (value, at) => {
   const show = isObject(value) ? value.show : undefined;

@@ -1,6 +1,7 @@
 import type { Ask } from '../actions/dialog.ts';
 import type { Client } from '../api/client.ts';
 import type { State } from '../api/state.ts';
+import { periodSelector } from '../chart/period.ts';
 import type { Notice } from '../model/notices.ts';
 import { Series } from '../model/usage.ts';
 import { usageCharts } from '../view/chart.ts';
@@ -12,6 +13,7 @@ import { button, facts, panel } from '../view/panel.ts';
 import type { Column } from '../view/table.ts';
 import { Table } from '../view/table.ts';
 import { action } from './actions.ts';
+import { chartView } from './chart.ts';
 import { drawDag } from './dag.ts';
 import type { ActionDefinition, DagPart, FactsPart, Part, SectionDefinition, SourceDefinition, TablePart, UsagePart }
   from './definition.ts';
@@ -25,9 +27,14 @@ import { callOf, fill, plain, valueOf, warns } from './values.ts';
 export interface Context { client: Client; state: State; ask: Ask; changed(): void }
 
 /** A rendered part, with its buttons for the header of the section. */
-interface View { element: HTMLElement; tools?: Node[]; draw?(): void; search?(text: string): void }
+export interface View {
+  element: HTMLElement; tools?: Node[]; draw?(): void; search?(text: string): void;
+  /** For a part that has its own source: sends the requests that are due, and returns whether a response changed. */
+  poll?(now: number): Promise<boolean>;
+  isEmpty?(): boolean;
+}
 
-/** Renders a definition. `variables` has the `id` of a detail page. */
+/** Renders a definition. `variables` has the `id` and `name` of a detail page. */
 export function declared(definition: SectionDefinition, context: Context, variables: Row = {}): Section {
   const { client, state, ask } = context;
   const sources = new Map<string, Source>();
@@ -45,6 +52,7 @@ export function declared(definition: SectionDefinition, context: Context, variab
       case 'usage': return usageView(part, sourceOf(part.source));
       case 'graph': return graphView(part, sourceOf(part.source));
       case 'dag': return dagView(definition.id, part, sourceOf(part.source), plain(variables.id));
+      case 'chart': return chartView(part, client, variables, definition.hideEmpty === true);
       case 'log': return logView(client, callOf(part.command, part.options, variables));
       default: return tableView(definition.id, part, sourceOf(part.source),
         (row) => buttons(part.actions, { ...variables, ...row }, 'quiet'));
@@ -53,7 +61,10 @@ export function declared(definition: SectionDefinition, context: Context, variab
   const views = definition.parts.map(render);
   const problems = h('p', { class: 'empty', hidden: true });
   const tools = [...buttons(definition.actions, variables), ...views.flatMap((view) => view.tools ?? [])];
-  const element = panel(definition.id, definition.title, tools, problems, ...views.map((view) => view.element));
+  if (definition.parts.some((part) => part.show === 'chart')) {
+    tools.unshift(periodSelector());
+  }
+  const element = panel(definition.id, definition.title, tools, problems, ...arranged(definition.parts, views));
   element.classList.toggle('half', definition.half === true);
   const all = [...sources.values()];
   const failures = (): string[] =>
@@ -72,7 +83,8 @@ export function declared(definition: SectionDefinition, context: Context, variab
   return {
     id: definition.id, title: definition.title, order: definition.order, element, draw, needs: ['network/nodes'],
     search: (text) => views.forEach((view) => view.search?.(text)),
-    isShown: () => !definition.hideEmpty || failures().length > 0 || all.some((source) => source.rows().length > 0),
+    isShown: () => !definition.hideEmpty || failures().length > 0 || all.some((source) => source.rows().length > 0)
+      || views.some((view) => view.isEmpty?.() === false),
     notices: () => [
       ...failures().map((problem) => notice(`Cannot load ${definition.title}`, problem)),
       ...definition.parts.flatMap((part) => ('fields' in part ? alerts(part, sourceOf(part.source).rows()) : []))
@@ -83,7 +95,7 @@ export function declared(definition: SectionDefinition, context: Context, variab
         all.forEach((source) => source.expire());
       }
       generation = state.generation;
-      const changed = (await Promise.all(all.map((source) => source.poll(now)))).includes(true);
+      const changed = (await Promise.all([...all, ...views].map((one) => one.poll?.(now)))).includes(true);
       // An unchanged response is still a new point of a chart.
       if (changed || hasCharts) {
         draw();
@@ -93,6 +105,21 @@ export function declared(definition: SectionDefinition, context: Context, variab
       }
     },
   };
+}
+
+/** Charts that follow each other share a grid. */
+function arranged(parts: Part[], views: View[]): HTMLElement[] {
+  const elements: HTMLElement[] = [];
+  views.forEach(({ element }, i) => {
+    if (parts[i]?.show !== 'chart') {
+      elements.push(element);
+    } else if (parts[i - 1]?.show === 'chart') {
+      elements.at(-1)?.append(element);
+    } else {
+      elements.push(h('div', { class: 'charts' }, element));
+    }
+  });
+  return elements;
 }
 
 /** The `alert` of each field that needs attention. */

@@ -1,11 +1,11 @@
 import type { NodeRow } from '../api/answers.ts';
 import type { Client } from '../api/client.ts';
 import { Query } from '../api/query.ts';
-import type { SourceDefinition } from './definition.ts';
+import type { Polled, SourceDefinition } from './definition.ts';
 import type { Row } from './values.ts';
 import { callOf, plain, rowsOf, valueOf } from './values.ts';
 
-const SECONDS = 10;
+export const SECONDS = 10;
 /** Each value costs one request in each interval. */
 const MOST_VALUES = 20;
 
@@ -21,9 +21,9 @@ export class Source {
     private readonly variables: Row, private readonly nodes: () => NodeRow[],
   ) {
     if (definition.each) {
-      this.outer = this.query(definition.each.command, {});
+      this.outer = this.query(definition.each, {});
     } else if (definition.command) {
-      this.queries.set('', this.query(definition.command, {}));
+      this.queries.set('', this.query(definition, {}));
     }
   }
 
@@ -32,7 +32,7 @@ export class Source {
     const listed = await this.outer?.poll(now) ?? false;
     if (listed) {
       this.queries = new Map(this.values().slice(0, MOST_VALUES).map((value) =>
-        [value, this.queries.get(value) ?? this.query(this.definition.command ?? [], this.tag(value))]));
+        [value, this.queries.get(value) ?? this.query(this.definition, this.tag(value))]));
     }
     const changed = await Promise.all([...this.queries.values()].map((query) => query.poll(now)));
     return listed || changed.includes(true);
@@ -58,7 +58,8 @@ export class Source {
   /** The rows with the time of their arrival. */
   samples(): { row: Row; at: number }[] {
     return [...this.queries].flatMap(([value, query]) =>
-      rowsOf(query.value).map((row) => ({ row: { ...row, ...this.tag(value) }, at: query.at })));
+      rowsOf(query.value, this.definition.rows).map((row) =>
+        ({ row: { ...row, ...this.tag(value) }, at: query.at })));
   }
 
   /** Why rows are missing. */
@@ -73,16 +74,16 @@ export class Source {
   }
 
   private values(): string[] {
-    const field = this.definition.each?.field ?? '';
-    return [...new Set(rowsOf(this.outer?.value).map((row) => plain(valueOf(row, field))).filter(Boolean))];
+    const { field = '', rows } = this.definition.each ?? {};
+    return [...new Set(rowsOf(this.outer?.value, rows).map((row) => plain(valueOf(row, field))).filter(Boolean))];
   }
 
   private tag(value: string): Row {
     return this.definition.each ? { [this.definition.each.field]: value } : {};
   }
 
-  private query(command: string[], more: Row): Query {
-    const { path, words } = callOf(command, {}, { ...this.variables, ...more });
-    return new Query(this.client, path, words, this.definition.seconds ?? SECONDS);
+  private query(polled: Polled, more: Row): Query {
+    const { path, words, options } = callOf(polled.command ?? [], polled.options, { ...this.variables, ...more });
+    return new Query(this.client, path, words, this.definition.seconds ?? SECONDS, options);
   }
 }

@@ -6,13 +6,20 @@ import type { Field, Test } from './definition.ts';
 /** One record of a command's JSON output. Its values may come from any member, and have any type. */
 export type Row = Record<string, unknown>;
 
-/** The records of a list, or the only record of an object. */
-export function rowsOf(value: unknown): Row[] {
-  return [value].flat().filter((row): row is Row => typeof row === 'object' && row !== null);
+/** The records of a list, or the only record of an object. With `field`, those that it holds in that field. */
+export function rowsOf(value: unknown, field?: string): Row[] {
+  const rows = [value].flat().filter((row): row is Row => typeof row === 'object' && row !== null);
+  return field === undefined ? rows : rows.flatMap((row) => rowsOf(valueOf(row, field)));
 }
 
+/** `a.b` is the field `b` of the record in `a`, unless a field has that very name. */
 export function valueOf(row: Row, field: string): unknown {
-  return Object.hasOwn(row, field) ? row[field] : undefined;
+  if (Object.hasOwn(row, field)) {
+    return row[field];
+  }
+  const dot = field.indexOf('.');
+  const inner = dot < 0 ? undefined : rowsOf(row, field.slice(0, dot))[0];
+  return inner && valueOf(inner, field.slice(dot + 1));
 }
 
 export function plain(value: unknown): string {
@@ -22,9 +29,15 @@ export function plain(value: unknown): string {
   return value === undefined || value === null ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
-/** Replaces each `{field}`. Braces in the values stay as they are. */
+/**
+ * Replaces each `{field}`, and each `{field:json}` with a quoted string. Braces in the values stay as they are, and so
+ * do those around `=`, `~` or a quote, as in a PromQL selector.
+ */
 export function fill(template: string, row: Row): string {
-  return template.replace(/\{([^{}]+)\}/g, (_, field: string) => plain(valueOf(row, field)));
+  return template.replace(/\{([^{}=~"]+?)(:json)?\}/g, (_, field: string, quoted?: string) => {
+    const text = plain(valueOf(row, field));
+    return quoted ? JSON.stringify(text) : text;
+  });
 }
 
 /** A command with its templates filled in. Arguments and options that become empty are omitted. */

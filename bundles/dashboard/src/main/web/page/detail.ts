@@ -14,7 +14,7 @@ export function detail(route: Route, all: SectionDefinition[], context: Context,
   const kind = route.page.charAt(0).toUpperCase() + route.page.slice(1);
   const page = (name: string, id: string, definitions: SectionDefinition[], more: () => Section[]): Detail => ({
     key: JSON.stringify([route.page, name, id, definitions]), title: `${kind} ${name}`.trim(), missing: '',
-    sections: () => [...more(), ...definitions.map((one) => declared(one, context, { id }))],
+    sections: () => [...more(), ...definitions.map((one) => declared(one, context, { id, name }))],
   });
   const none = (missing: string): Detail =>
     ({ key: missing, title: `${kind} ${route.id}`, missing, sections: () => [] });

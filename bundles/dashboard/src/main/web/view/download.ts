@@ -11,8 +11,11 @@ export function download(name: string, type: string, text: string): void {
 /** Records as RFC 4180 CSV, with a column for each field. Values are not rounded or shortened. */
 export function csv(records: Record<string, unknown>[]): string {
   const fields = [...new Set(records.flatMap((record) => Object.keys(record)))];
-  return [fields, ...records.map((record) => fields.map((field) => valueOf(record, field)))]
-    .map((line) => `${line.map(cell).join(',')}\r\n`).join('');
+  return csvLines([fields, ...records.map((record) => fields.map((field) => valueOf(record, field)))]);
+}
+
+export function csvLines(lines: unknown[][]): string {
+  return lines.map((line) => `${line.map(cell).join(',')}\r\n`).join('');
 }
 
 /** Where a spreadsheet may find a formula: at the start, or after what some locales use as a separator. */

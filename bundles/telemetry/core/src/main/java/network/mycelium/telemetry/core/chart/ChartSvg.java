@@ -45,6 +45,7 @@ public final class ChartSvg {
         add(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%1$d\" height=\"%2$d\"",
                 WIDTH, height);
+        add(" stroke-linecap=\"round\" stroke-linejoin=\"round\"");
         add(" font-family=\"sans-serif\" font-size=\"12\" fill=\"#1b1f1c\" role=\"img\">");
         add("<title>%s</title>", escaped(title));
         add("<rect width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>");
@@ -61,7 +62,7 @@ public final class ChartSvg {
         for (int i = 0; i < all.size(); i++) {
             y += LINE;
             add(
-                    "<g fill=\"none\" stroke=\"%s\" stroke-width=\"2\" stroke-linecap=\"round\" stroke-linejoin=\"round\"%s>",
+                    "<g fill=\"none\" stroke=\"%s\" stroke-width=\"2\"%s>",
                     COLOURS.get(i % COLOURS.size()), i < COLOURS.size() ? "" : " stroke-dasharray=\"4 5\"");
             add("<path d=\"%s\"/><path d=\"M%d %dh22\"/></g>", path(all.get(i)), LEFT, y - 4);
             text(LEFT + 30, y, "", Legend.name(all.get(i).labels(), labels));
