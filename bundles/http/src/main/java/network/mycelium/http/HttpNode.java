@@ -21,6 +21,7 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.http.access.AccessFilter;
 import network.mycelium.http.access.FailedAttempts;
 import network.mycelium.http.access.Origins;
+import network.mycelium.http.access.ReadingPaths;
 import network.mycelium.http.access.Tokens;
 import network.mycelium.http.command.LimitedPaths;
 import network.mycelium.http.server.Certificates;
@@ -90,7 +91,7 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         }
         var paths = new LimitedPaths(runner);
         var access = new AccessFilter(
-                new Origins(List.of(config.hosts())), tokens, attempts, config.metrics_open(), paths, paths::isScoped);
+                new Origins(List.of(config.hosts())), tokens, attempts, config.metrics_open(), paths, paths::isScoped, new ReadingPaths(context));
         return new WebServer(context, host, config.port(), tls(), config.max_connections(), access);
     }
 

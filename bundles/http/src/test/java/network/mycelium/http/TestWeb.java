@@ -20,6 +20,7 @@ import java.util.ServiceLoader;
 import network.mycelium.http.access.AccessFilter;
 import network.mycelium.http.access.FailedAttempts;
 import network.mycelium.http.access.Origins;
+import network.mycelium.http.access.ReadingPaths;
 import network.mycelium.http.access.Tokens;
 import network.mycelium.http.command.LimitedPaths;
 import network.mycelium.http.server.WebServer;
@@ -56,16 +57,16 @@ public final class TestWeb implements AutoCloseable {
                 Optional.empty(),
                 maxConnections,
                 new AccessFilter(
-                        new Origins(List.of()), tokens, new FailedAttempts(() -> 0), false, paths, paths::isScoped));
+                        new Origins(List.of()), tokens, new FailedAttempts(() -> 0), false, paths, paths::isScoped, new ReadingPaths(framework.getBundleContext())));
     }
 
-    public ServiceRegistration<?> serve(String pattern, Servlet servlet) {
+    public ServiceRegistration<?> serve(String pattern, Servlet servlet, String... reading) {
         return framework
                 .getBundleContext()
                 .registerService(
                         Servlet.class,
                         servlet,
-                        new Hashtable<>(Map.of("osgi.http.whiteboard.servlet.pattern", pattern)));
+                        new Hashtable<>(Map.of("osgi.http.whiteboard.servlet.pattern", pattern, "mycelium.http.reading", reading)));
     }
 
     public String token(String name, Access access) throws IOException {

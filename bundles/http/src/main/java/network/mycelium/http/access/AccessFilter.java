@@ -18,8 +18,8 @@ import network.mycelium.node.command.Access;
 
 /// What every request passes before a servlet of any bundle sees it: is it for this node, is it from a page of this
 /// node or from no page, and who asks. Reading takes a token with read-only access; all else at least standard access,
-/// unless it is a command for limited access. A servlet may ask for more. Open are `/healthz`, `/metrics` if a setting
-/// says so, and pages: what is read outside of `/api/` and `/metrics`.
+/// unless it is a command for limited access or a POST to one of the [ReadingPaths]. A servlet may ask for more.
+/// Open are `/healthz`, `/metrics` if a setting says so, and pages: what is read outside of `/api/` and `/metrics`.
 public final class AccessFilter extends HttpFilter {
     private static final Logger LOG = System.getLogger(AccessFilter.class.getName());
     private static final long serialVersionUID = 1;
@@ -36,16 +36,20 @@ public final class AccessFilter extends HttpFilter {
     private final boolean metricsOpen;
     private final transient Predicate<String> limited;
     private final transient Predicate<String> scoped;
+    private final transient Predicate<String> reading;
 
     /// @param limited whether a path is that of a command for limited access
     /// @param scoped whether a path is that of a command that a token with namespaces may call
+    /// @param reading whether a POST to a path only reads
     public AccessFilter(
             Origins origins,
             Tokens tokens,
             FailedAttempts attempts,
             boolean metricsOpen,
             Predicate<String> limited,
-            Predicate<String> scoped) {
+            Predicate<String> scoped,
+            Predicate<String> reading) {
+        this.reading = reading;
         this.scoped = scoped;
         this.limited = limited;
         this.origins = origins;
@@ -110,7 +114,8 @@ public final class AccessFilter extends HttpFilter {
     }
 
     private Access least(HttpServletRequest request) {
-        if (READING.contains(request.getMethod())) {
+        if (READING.contains(request.getMethod())
+                || (request.getMethod().equals("POST") && reading.test(request.getRequestURI()))) {
             return Access.READ_ONLY;
         }
         return limited.test(request.getRequestURI()) ? Access.LIMITED : Access.STANDARD;

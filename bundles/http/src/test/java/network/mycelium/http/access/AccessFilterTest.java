@@ -94,6 +94,23 @@ class AccessFilterTest {
     }
 
     @Test
+    void a_read_only_token_posts_to_the_paths_that_a_servlet_declares_as_reading() throws Exception {
+        String reader = web.token("reader", Access.READ_ONLY);
+        var search = web.serve("/api/v1/search/*", new Who(), "/api/v1/search/find", "/api/v1/weather/today");
+
+        assertThat(web.post("/api/v1/search/find?q=1", reader, "").body()).isEqualTo("reader false false");
+        assertThat(web.post("/api/v1/search/find", "wrong", "").statusCode()).isEqualTo(401);
+        for (String other : new String[] {"search/add", "search/find/more", "search/find/../add", "weather/today"}) {
+            assertThat(web.post("/api/v1/" + other, reader, "").statusCode()).as(other).isEqualTo(403);
+        }
+        var delete = web.request("/api/v1/search/find", reader).DELETE().build();
+        assertThat(web.client.send(delete, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(403);
+
+        search.unregister();
+        assertThat(web.post("/api/v1/search/find", reader, "").statusCode()).isEqualTo(403);
+    }
+
+    @Test
     void pages_are_open_and_the_api_and_metrics_are_not() throws Exception {
         assertThat(open("/page")).isEqualTo(200);
         assertThat(open("/metrics")).isEqualTo(401);
