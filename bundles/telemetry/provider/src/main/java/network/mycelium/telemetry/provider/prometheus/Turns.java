@@ -1,0 +1,43 @@
+package network.mycelium.telemetry.provider.prometheus;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Lets a few requests run at once, since each may need many megabytes. The others wait in order.
+final class Turns {
+    private final Semaphore free;
+    private final int count;
+    private final Duration patience;
+
+    Turns(int count, Duration patience) {
+        this.free = new Semaphore(count, true);
+        this.count = count;
+        this.patience = patience;
+    }
+
+    /// Ends when all its holders have closed it.
+    final class Turn implements AutoCloseable {
+        private final AtomicInteger holders = new AtomicInteger(1);
+
+        /// Adds a holder.
+        void share() {
+            holders.incrementAndGet();
+        }
+
+        @Override
+        public void close() {
+            if (holders.decrementAndGet() == 0) {
+                free.release();
+            }
+        }
+    }
+
+    Turn take() throws InterruptedException {
+        if (!free.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new Refusal(503, "The node is at its limit of %s such requests at once. Try again.".formatted(count));
+        }
+        return new Turn();
+    }
+}

@@ -1,0 +1,2 @@
+/// Prometheus's HTTP API for queries, and its remote write.
+package network.mycelium.telemetry.provider.prometheus;
