@@ -91,7 +91,13 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         }
         var paths = new LimitedPaths(runner);
         var access = new AccessFilter(
-                new Origins(List.of(config.hosts())), tokens, attempts, config.metrics_open(), paths, paths::isScoped, new ReadingPaths(context));
+                new Origins(List.of(config.hosts())),
+                tokens,
+                attempts,
+                config.metrics_open(),
+                paths,
+                paths::isScoped,
+                new ReadingPaths(context));
         return new WebServer(context, host, config.port(), tls(), config.max_connections(), access);
     }
 

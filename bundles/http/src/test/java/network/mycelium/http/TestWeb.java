@@ -57,7 +57,13 @@ public final class TestWeb implements AutoCloseable {
                 Optional.empty(),
                 maxConnections,
                 new AccessFilter(
-                        new Origins(List.of()), tokens, new FailedAttempts(() -> 0), false, paths, paths::isScoped, new ReadingPaths(framework.getBundleContext())));
+                        new Origins(List.of()),
+                        tokens,
+                        new FailedAttempts(() -> 0),
+                        false,
+                        paths,
+                        paths::isScoped,
+                        new ReadingPaths(framework.getBundleContext())));
     }
 
     public ServiceRegistration<?> serve(String pattern, Servlet servlet, String... reading) {
@@ -66,7 +72,8 @@ public final class TestWeb implements AutoCloseable {
                 .registerService(
                         Servlet.class,
                         servlet,
-                        new Hashtable<>(Map.of("osgi.http.whiteboard.servlet.pattern", pattern, "mycelium.http.reading", reading)));
+                        new Hashtable<>(Map.of(
+                                "osgi.http.whiteboard.servlet.pattern", pattern, "mycelium.http.reading", reading)));
     }
 
     public String token(String name, Access access) throws IOException {

@@ -101,10 +101,15 @@ class AccessFilterTest {
         assertThat(web.post("/api/v1/search/find?q=1", reader, "").body()).isEqualTo("reader false false");
         assertThat(web.post("/api/v1/search/find", "wrong", "").statusCode()).isEqualTo(401);
         for (String other : new String[] {"search/add", "search/find/more", "search/find/../add", "weather/today"}) {
-            assertThat(web.post("/api/v1/" + other, reader, "").statusCode()).as(other).isEqualTo(403);
+            assertThat(web.post("/api/v1/" + other, reader, "").statusCode())
+                    .as(other)
+                    .isEqualTo(403);
         }
         var delete = web.request("/api/v1/search/find", reader).DELETE().build();
-        assertThat(web.client.send(delete, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(403);
+        assertThat(web.client
+                        .send(delete, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(403);
 
         search.unregister();
         assertThat(web.post("/api/v1/search/find", reader, "").statusCode()).isEqualTo(403);

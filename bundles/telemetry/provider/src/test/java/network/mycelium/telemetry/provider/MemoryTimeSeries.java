@@ -88,7 +88,8 @@ public final class MemoryTimeSeries implements TimeSeries {
         if (!added.isEmpty()) {
             listeners.forEach(listener -> listener.accept(List.copyOf(added)));
         }
-        String reason = refused.isEmpty() ? "" : "A sample of " + refused.getFirst().labels() + " is late.";
+        String reason =
+                refused.isEmpty() ? "" : "A sample of " + refused.getFirst().labels() + " is late.";
         return new AppendResult(samples.size() - refused.size(), refused.size(), reason);
     }
 

@@ -49,7 +49,8 @@ public final class SeriesTable {
 
     /// Begins a reading.
     ///
-    /// @param source labels for each series. A label of the series that contradicts one gets the prefix `exported_`.
+    /// @param source labels for each series. A label of the series that contradicts one gets the
+    /// prefix `exported_`.
     public void begin(long time, Labels source) {
         if (!source.equals(this.source) || byText.size() > 2 * byLabels.size()) {
             byText.clear();

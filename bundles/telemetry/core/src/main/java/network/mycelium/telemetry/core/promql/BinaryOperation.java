@@ -156,7 +156,8 @@ record BinaryOperation(Evaluator evaluator, Expr.Binary binary, Grid grid) {
         double[] right = (swapped() ? row : partner).values();
         double[] values = new double[grid.size()];
         for (int i = 0; i < values.length; i++) {
-            values[i] = Row.isPresent(left[i]) && Row.isPresent(right[i]) ? apply(left[i], right[i], left[i]) : Row.ABSENT;
+            values[i] =
+                    Row.isPresent(left[i]) && Row.isPresent(right[i]) ? apply(left[i], right[i], left[i]) : Row.ABSENT;
         }
         return new Row(labels(row, partner), false, values);
     }

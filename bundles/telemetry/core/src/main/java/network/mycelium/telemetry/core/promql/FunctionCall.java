@@ -52,7 +52,8 @@ record FunctionCall(Evaluator evaluator, Expr.Call call, Grid grid) {
             ToDoubleFunction<Window> function = RangeFunctions.PLAIN.get(name);
             overTime(0, (window, _) -> function.applyAsDouble(window), out);
         } else if (Histograms.NATIVE_ONLY.contains(name)) {
-            evaluator.query.warn(name + " reads native histograms, which are not stored. Use the series _sum and _count.");
+            evaluator.query.warn(
+                    name + " reads native histograms, which are not stored. Use the series _sum and _count.");
         } else {
             DoubleUnaryOperator function = ValueFunctions.MATH.getOrDefault(name, ValueFunctions.CALENDAR.get(name));
             Expr input = call.children().isEmpty() ? new Expr.Call(Type.SCALAR, "time", List.of()) : call.argument(0);

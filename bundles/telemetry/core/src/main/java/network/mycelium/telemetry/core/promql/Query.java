@@ -35,13 +35,12 @@ final class Query {
 
     /// The time that a selector or subquery looks at when it is evaluated at `time`.
     long shifted(Expr.Shift shift, long time) {
-        long anchor =
-                switch (shift.anchor()) {
-                    case NONE -> time;
-                    case TIME -> shift.time();
-                    case START -> start;
-                    case END -> end;
-                };
+        long anchor = switch (shift.anchor()) {
+            case NONE -> time;
+            case TIME -> shift.time();
+            case START -> start;
+            case END -> end;
+        };
         return anchor - shift.offset();
     }
 

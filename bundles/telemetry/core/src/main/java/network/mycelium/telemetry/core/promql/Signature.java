@@ -51,8 +51,8 @@ record Signature(Type result, List<Type> parameters, int least, int most) {
                     case "label_join" -> new Signature(VECTOR, List.of(VECTOR, STRING), 3, Integer.MAX_VALUE);
                     case "predict_linear" -> vector(MATRIX, SCALAR);
                     case "quantile_over_time" -> vector(SCALAR, MATRIX);
-                    case String _ when ValueFunctions.CALENDAR.containsKey(name) ->
-                        new Signature(VECTOR, List.of(VECTOR), 0, 1);
+                    case String _
+                    when ValueFunctions.CALENDAR.containsKey(name) -> new Signature(VECTOR, List.of(VECTOR), 0, 1);
                     case String _ when ValueFunctions.MATH.containsKey(name) -> vector(VECTOR);
                     case String _ when Histograms.NATIVE_ONLY.contains(name) -> vector(VECTOR);
                     case String _ when RangeFunctions.PLAIN.containsKey(name) -> vector(MATRIX);

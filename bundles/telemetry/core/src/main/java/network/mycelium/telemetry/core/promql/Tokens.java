@@ -230,7 +230,8 @@ final class Tokens {
 
     QueryException expected(String what) {
         String word = peekWord();
-        String found = atEnd() ? "the end" : '"' + (word.isEmpty() ? Character.toString(text.codePointAt(at)) : word) + '"';
+        String found =
+                atEnd() ? "the end" : '"' + (word.isEmpty() ? Character.toString(text.codePointAt(at)) : word) + '"';
         return error(at, "Expected " + what + " but found " + found);
     }
 

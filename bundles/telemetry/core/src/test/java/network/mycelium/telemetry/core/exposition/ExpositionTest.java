@@ -72,8 +72,22 @@ class ExpositionTest {
     @Test
     void an_invalid_line_is_refused_with_its_number() {
         for (String line : List.of(
-                "a", "a 1f", "a 0x10", "a 1 2 3", "a 1 NaN", "a{b} 1", "a{b=c} 1", "a{b=\"c} 1", "a{b=\"c\" 1", "1a 1",
-                "a{b=\"1\",b=\"2\"} 1", "{b=\"c\"} 1", "a-b 1", "<html>", "a{b=\"\\", "a{b=\"1\" c=\"2\"} 1")) {
+                "a",
+                "a 1f",
+                "a 0x10",
+                "a 1 2 3",
+                "a 1 NaN",
+                "a{b} 1",
+                "a{b=c} 1",
+                "a{b=\"c} 1",
+                "a{b=\"c\" 1",
+                "1a 1",
+                "a{b=\"1\",b=\"2\"} 1",
+                "{b=\"c\"} 1",
+                "a-b 1",
+                "<html>",
+                "a{b=\"\\",
+                "a{b=\"1\" c=\"2\"} 1")) {
             assertThatThrownBy(() -> read("ok 1\n" + line + "\n"), line)
                     .isInstanceOf(IOException.class)
                     .hasMessageStartingWith("line 2: ");
@@ -98,7 +112,8 @@ class ExpositionTest {
 
     @Test
     void another_order_of_labels_is_the_same_series() throws IOException {
-        Labels first = samples(Format.PROMETHEUS, "a{x=\"1\",y=\"2\"} 1").getFirst().labels();
+        Labels first =
+                samples(Format.PROMETHEUS, "a{x=\"1\",y=\"2\"} 1").getFirst().labels();
         assertThat(samples(Format.PROMETHEUS, "a{y=\"2\",x=\"1\"} 2\na{x=\"1\",y=\"2\"} 3"))
                 .singleElement()
                 .satisfies(sample -> assertThat(sample.labels()).isSameAs(first))
@@ -126,6 +141,7 @@ class ExpositionTest {
     @Test
     void written_labels_are_parsed_back() {
         String value = "a\\n\"}\n\\";
-        assertThat(SeriesText.parse("m" + SeriesText.labels("k", value)).get("k")).isEqualTo(value);
+        assertThat(SeriesText.parse("m" + SeriesText.labels("k", value)).get("k"))
+                .isEqualTo(value);
     }
 }

@@ -15,7 +15,8 @@ class PrometheusScriptsTest {
     void every_case_without_native_histograms_and_experiments_passes() throws IOException {
         var script = new Script();
         try (Stream<Path> files = Files.list(PublicFiles.path("promql"))) {
-            for (Path file : files.filter(f -> f.toString().endsWith(".test")).sorted().toList()) {
+            for (Path file :
+                    files.filter(f -> f.toString().endsWith(".test")).sorted().toList()) {
                 script.run(file.getFileName().toString(), Files.readString(file));
             }
         }

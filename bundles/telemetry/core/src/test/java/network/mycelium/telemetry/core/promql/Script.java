@@ -88,7 +88,8 @@ final class Script {
     private QueryResult range(Matcher eval, List<String> body) {
         long start = PromQl.duration(eval.group(3));
         long step = PromQl.duration(eval.group(5));
-        QueryResult result = engine.range(data, eval.group(6), start, PromQl.duration(eval.group(4)), step, () -> false);
+        QueryResult result =
+                engine.range(data, eval.group(6), start, PromQl.duration(eval.group(4)), step, () -> false);
         compare(samples(result), expected(body, start, step), false);
         return result;
     }
@@ -118,7 +119,8 @@ final class Script {
                 .map(ScriptData.Line::parse)
                 .flatMap(line -> IntStream.range(0, line.values().size())
                         .filter(i -> line.values().get(i) != null)
-                        .mapToObj(i -> new Sample(line.labels(), start + i * step, line.values().get(i))))
+                        .mapToObj(i -> new Sample(
+                                line.labels(), start + i * step, line.values().get(i))))
                 .toList();
     }
 
@@ -126,7 +128,8 @@ final class Script {
         Comparator<Sample> order = ordered ? (_, _) -> 0 : Comparator.comparing(Sample::labels);
         List<Sample> left = actual.stream().sorted(order).toList();
         List<Sample> right = expected.stream().sorted(order).toList();
-        if (left.size() != right.size() || !IntStream.range(0, left.size()).allMatch(i -> same(left.get(i), right.get(i)))) {
+        if (left.size() != right.size()
+                || !IntStream.range(0, left.size()).allMatch(i -> same(left.get(i), right.get(i)))) {
             throw new AssertionError("Expected " + right + " but got " + left);
         }
     }

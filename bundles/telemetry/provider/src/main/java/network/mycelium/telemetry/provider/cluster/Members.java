@@ -6,6 +6,9 @@ import network.mycelium.libp2p.PeerId;
 
 /// The members that run this component. A thread-safe service inside the bundle, with or without a network.
 public interface Members {
+    /// The protocol that a member offers while it runs this component.
+    String PROTOCOL = "/mycelium/series/1";
+
     /// @param name the value of the label `node`
     /// @param alive whether the member is present, and runs this component now
     record Peer(PeerId id, String name, boolean alive) {}

@@ -34,8 +34,8 @@ final class FileSystemMetrics implements AutoCloseable {
                     + " devpts devtmpfs erofs fusectl hugetlbfs iso9660 mqueue nsfs overlay proc procfs pstore"
                     + " rpc_pipefs securityfs selinuxfs squashfs sysfs tracefs")
             .split(" "));
-    private static final Pattern SYSTEM_PATH = Pattern.compile("/(dev|proc|sys|run/(credentials|netns|user)"
-            + "|var/lib/(docker|containers/storage|kubelet)/.+)(/.*)?");
+    private static final Pattern SYSTEM_PATH = Pattern.compile(
+            "/(dev|proc|sys|run/(credentials|netns|user)" + "|var/lib/(docker|containers/storage|kubelet)/.+)(/.*)?");
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-3][0-7]{2})");
 
     private record Mount(String device, String point, String type, boolean readOnly) {}

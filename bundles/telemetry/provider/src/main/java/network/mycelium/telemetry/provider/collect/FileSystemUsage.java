@@ -51,7 +51,8 @@ record FileSystemUsage(double size, double free, double available, double files,
                 long[] fields = result.toArray(JAVA_LONG);
                 double block = (double) fields[1];
                 return new FileSystemUsage(
-                        fields[2] * block, fields[3] * block, fields[4] * block, (double) fields[5], (double) fields[6]);
+                        fields[2] * block, fields[3] * block, fields[4] * block, (double) fields[5], (double)
+                                fields[6]);
             }
         }
 

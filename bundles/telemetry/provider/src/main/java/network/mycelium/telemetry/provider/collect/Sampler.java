@@ -76,7 +76,8 @@ final class Sampler implements AutoCloseable {
     }
 
     private void put(RaplZone zone) {
-        String labels = labels("index", Integer.toString(zone.index()), "path", zone.path().toString());
+        String labels = labels(
+                "index", Integer.toString(zone.index()), "path", zone.path().toString());
         put("node_rapl_" + zone.name() + "_joules_total" + labels, zone.joules());
     }
 

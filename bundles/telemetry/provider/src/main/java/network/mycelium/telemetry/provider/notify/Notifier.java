@@ -12,12 +12,15 @@ public interface Notifier {
 
     /// Queues a notification, and retries it with backoff. Never waits for the receiver.
     ///
-    /// Each channel delivers in order. A notification replaces an undelivered one of the same group, and takes over its
+    /// Each channel delivers in order. A notification replaces an undelivered one of the same
+    /// group, and takes over its
     /// resolved alerts; both futures then complete together. After a restart, sending a notification again that was
     /// still queued causes no duplicate.
     ///
-    /// @return completes, on any thread, when the receiver has accepted it. It fails if the channel does not exist, its
-    ///     queue is full, the receiver rejects the content, a day has passed, or the component stops. Cancelling the
+    /// @return completes, on any thread, when the receiver has accepted it. It fails if the channel
+    /// does not exist, its
+    ///     queue is full, the receiver rejects the content, a day has passed, or the component
+    /// stops. Cancelling the
     ///     group's latest future drops the delivery.
     CompletableFuture<Void> send(String channel, Notification notification);
 }

@@ -38,7 +38,8 @@ record Answer(Object data, List<String> warnings) {
     private static void result(Writer out, QueryResult result) throws IOException {
         switch (result.type()) {
             case SCALAR -> sample(out, result.series().getFirst(), 0);
-            case STRING -> out.write("[" + seconds(result.series().getFirst().time(0)) + "," + Json.write(result.text()) + "]");
+            case STRING ->
+                out.write("[" + seconds(result.series().getFirst().time(0)) + "," + Json.write(result.text()) + "]");
             case VECTOR, MATRIX -> {
                 out.write('[');
                 String separator = "";
@@ -66,6 +67,8 @@ record Answer(Object data, List<String> warnings) {
     }
 
     private static String seconds(long millis) {
-        return millis % 1000 == 0 ? Long.toString(millis / 1000) : BigDecimal.valueOf(millis, 3).toPlainString();
+        return millis % 1000 == 0
+                ? Long.toString(millis / 1000)
+                : BigDecimal.valueOf(millis, 3).toPlainString();
     }
 }

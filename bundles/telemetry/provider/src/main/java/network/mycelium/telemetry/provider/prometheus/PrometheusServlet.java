@@ -1,7 +1,6 @@
 package network.mycelium.telemetry.provider.prometheus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.within;
 
 import jakarta.servlet.Servlet;
 import jakarta.servlet.http.HttpServlet;
@@ -139,7 +138,8 @@ public final class PrometheusServlet extends HttpServlet {
         Optional<Long> timeout = parameters.duration("timeout");
         var api = new QueryApi(series, parameters, System.currentTimeMillis());
         try (Turns.Turn turn = queries.take()) {
-            Answer answer = timeout.isEmpty() ? api.answer(route) : within(timeout.get(), turn, () -> api.answer(route));
+            Answer answer =
+                    timeout.isEmpty() ? api.answer(route) : within(timeout.get(), turn, () -> api.answer(route));
             response.setContentType("application/json");
             Writer out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), UTF_8));
             answer.write(out);

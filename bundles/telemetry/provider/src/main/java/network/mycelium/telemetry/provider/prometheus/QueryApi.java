@@ -30,8 +30,19 @@ final class QueryApi {
     private static final Pattern LABEL_VALUES = Pattern.compile("label/([^/]+)/values");
     private static final Pattern ESCAPE = Pattern.compile("__|_([0-9a-fA-F]{1,5})_");
     /// Clients choose their features by the version of Prometheus.
-    private static final Map<String, String> BUILD = new TreeMap<>(
-            Map.of("version", "3.0.0", "revision", "mycelium", "branch", "", "buildUser", "", "buildDate", "", "goVersion", ""));
+    private static final Map<String, String> BUILD = new TreeMap<>(Map.of(
+            "version",
+            "3.0.0",
+            "revision",
+            "mycelium",
+            "branch",
+            "",
+            "buildUser",
+            "",
+            "buildDate",
+            "",
+            "goVersion",
+            ""));
 
     private final TimeSeries series;
     private final Parameters parameters;
@@ -65,7 +76,8 @@ final class QueryApi {
         return switch (route) {
             case "query" -> instant();
             case "query_range" -> range();
-            case "series" -> limited(find(Optional.empty()).stream().map(Labels::toMap).toList());
+            case "series" ->
+                limited(find(Optional.empty()).stream().map(Labels::toMap).toList());
             case "labels" -> distinct(Labels.NAME, labels -> labels.toMap().keySet().stream());
             case "status/buildinfo" -> BUILD;
             case "metadata" -> nothing(Map.of(), "metric", "limit", "limit_per_metric");
@@ -99,7 +111,10 @@ final class QueryApi {
     }
 
     private String expression() {
-        if (parameters.duration("lookback_delta").filter(millis -> millis != 300_000).isPresent()) {
+        if (parameters
+                .duration("lookback_delta")
+                .filter(millis -> millis != 300_000)
+                .isPresent()) {
             throw new Refusal(400, "The parameter lookback_delta can only be 5m. Use last_over_time instead.");
         }
         return parameters.text("query").orElseThrow(Parameters.missing("query"));
@@ -137,7 +152,11 @@ final class QueryApi {
 
     private List<String> distinct(String label, Function<Labels, Stream<String>> texts) {
         var having = new LabelMatcher(label, LabelMatcher.Type.NOT_EQUAL, "");
-        return limited(find(Optional.of(having)).stream().flatMap(texts).distinct().sorted().toList());
+        return limited(find(Optional.of(having)).stream()
+                .flatMap(texts)
+                .distinct()
+                .sorted()
+                .toList());
     }
 
     /// @param otherwise selects the series if the request has no selector
@@ -174,6 +193,8 @@ final class QueryApi {
                 ? name
                 : ESCAPE.matcher(name.substring("U__".length()))
                         .replaceAll(escape -> Matcher.quoteReplacement(
-                                escape.group(1) == null ? "_" : Character.toString(Integer.parseInt(escape.group(1), 16))));
+                                escape.group(1) == null
+                                        ? "_"
+                                        : Character.toString(Integer.parseInt(escape.group(1), 16))));
     }
 }

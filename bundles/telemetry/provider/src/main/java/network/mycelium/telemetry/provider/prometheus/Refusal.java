@@ -19,12 +19,11 @@ final class Refusal extends RuntimeException {
     }
 
     static Refusal of(QueryException failure) {
-        int status =
-                switch (failure.kind()) {
-                    case INVALID -> 400;
-                    case EXECUTION, LIMIT -> 422;
-                    case TIMEOUT -> 503;
-                };
+        int status = switch (failure.kind()) {
+            case INVALID -> 400;
+            case EXECUTION, LIMIT -> 422;
+            case TIMEOUT -> 503;
+        };
         return new Refusal(status, failure.getMessage(), failure);
     }
 

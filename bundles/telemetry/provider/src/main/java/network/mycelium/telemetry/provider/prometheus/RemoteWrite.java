@@ -60,7 +60,8 @@ final class RemoteWrite {
     static void checkFormat(String type, String encoding) {
         if (type != null
                 && !type.matches("(?i)application/x-protobuf\\s*(;\\s*proto=\"?prometheus\\.WriteRequest\"?\\s*)?")) {
-            throw new Refusal(415, "This node takes remote write 1.0: application/x-protobuf with prometheus.WriteRequest.");
+            throw new Refusal(
+                    415, "This node takes remote write 1.0: application/x-protobuf with prometheus.WriteRequest.");
         }
         if (encoding != null && !encoding.equalsIgnoreCase("snappy")) {
             throw new Refusal(415, "This node takes only the content encoding snappy.");
@@ -181,7 +182,8 @@ final class RemoteWrite {
         int outer = in.pushLimit(in.readRawVarint32());
         if (sampleCount == times.length) {
             if (sampleCount >= MAX_SERIES_SAMPLES) {
-                throw new Refusal(413, "A series exceeds the limit of " + MAX_SERIES_SAMPLES + " samples in a request.");
+                throw new Refusal(
+                        413, "A series exceeds the limit of " + MAX_SERIES_SAMPLES + " samples in a request.");
             }
             times = Arrays.copyOf(times, 2 * sampleCount);
             values = Arrays.copyOf(values, 2 * sampleCount);

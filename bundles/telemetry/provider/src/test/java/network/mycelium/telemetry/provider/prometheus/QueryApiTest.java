@@ -67,7 +67,8 @@ class QueryApiTest {
         assertThat(get("api/v1/status/buildinfo").json().query("/data/version")).isEqualTo("3.0.0");
         assertThat(get("api/v1/metadata?limit=10").text()).isEqualTo("{\"status\":\"success\",\"data\":{}}");
         assertThat(list("api/v1/query_exemplars?query=up&start=1&end=2")).isEmpty();
-        assertThat(list("api/v1/label/__name__/values?start=0&end=10&limit=40000")).containsExactly("door", "up");
+        assertThat(list("api/v1/label/__name__/values?start=0&end=10&limit=40000"))
+                .containsExactly("door", "up");
     }
 
     @Test
@@ -83,7 +84,10 @@ class QueryApiTest {
     @Test
     void what_may_mislead_gives_a_warning() {
         assertThat(warnings("labels?limit=1")).containsExactly("results truncated due to limit");
-        assertThat(get("query?query=up&time=3&limit=1").json().query("/data/result").toString())
+        assertThat(get("query?query=up&time=3&limit=1")
+                        .json()
+                        .query("/data/result")
+                        .toString())
                 .doesNotContain("\"b\"");
         assertThat(warnings("query?query=1&stats=all").toString()).contains("stats is not supported");
         assertThat(warnings("query?query=quantile(2,up)").toString()).contains("between 0 and 1");
@@ -129,20 +133,23 @@ class QueryApiTest {
     void a_wrong_method_and_a_body_that_is_no_small_form_are_refused() {
         byte[] large = new byte[PrometheusServlet.MAX_FORM + 1];
 
-        assertThat(new Exchange(servlet, "DELETE", "series", Map.of(), new byte[0]).status).isEqualTo(405);
+        assertThat(new Exchange(servlet, "DELETE", "series", Map.of(), new byte[0]).status)
+                .isEqualTo(405);
         assertThat(get("write").status).isEqualTo(405);
         assertThat(new Exchange(servlet, "POST", "query", FORM, large).status).isEqualTo(413);
-        assertThat(new Exchange(servlet, "POST", "query", Map.of(), "{}".getBytes(UTF_8)).status).isEqualTo(415);
+        assertThat(new Exchange(servlet, "POST", "query", Map.of(), "{}".getBytes(UTF_8)).status)
+                .isEqualTo(415);
     }
 
     @Test
     void a_client_does_not_wait_beyond_its_timeout() {
         var released = new CountDownLatch(1);
         Class<?>[] types = {TimeSeries.class};
-        servlet = new PrometheusServlet((TimeSeries) Proxy.newProxyInstance(types[0].getClassLoader(), types, (_, method, arguments) -> {
-            released.await();
-            return method.invoke(series, arguments);
-        }));
+        servlet = new PrometheusServlet(
+                (TimeSeries) Proxy.newProxyInstance(types[0].getClassLoader(), types, (_, method, arguments) -> {
+                    released.await();
+                    return method.invoke(series, arguments);
+                }));
 
         Exchange late = get("query?query=1&timeout=1ms");
         released.countDown();

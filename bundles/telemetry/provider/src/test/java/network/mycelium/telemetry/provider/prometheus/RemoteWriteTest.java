@@ -27,7 +27,10 @@ class RemoteWriteTest {
     private final PrometheusServlet servlet = new PrometheusServlet(store);
 
     private static ByteString field(int number, Field.Builder value) {
-        return UnknownFieldSet.newBuilder().addField(number, value.build()).build().toByteString();
+        return UnknownFieldSet.newBuilder()
+                .addField(number, value.build())
+                .build()
+                .toByteString();
     }
 
     private static ByteString message(int number, ByteString... fields) {
@@ -65,20 +68,25 @@ class RemoteWriteTest {
 
     @Test
     void samples_are_stored_bit_for_bit_and_synced_before_the_answer() {
-        Exchange answer = write(series(sample(1, -0.0), sample(2, Double.NaN), sample(3, Sample.STALE), label("a", "ä"), UP));
+        Exchange answer =
+                write(series(sample(1, -0.0), sample(2, Double.NaN), sample(3, Sample.STALE), label("a", "ä"), UP));
 
         assertThat(answer.status).isEqualTo(204);
         assertThat(store.unsynced()).isZero();
         assertThat(store.samples().getFirst())
                 .isEqualTo(new Sample(Labels.of("__name__", "up", "a", "ä", "node", "elm"), 1, -0.0));
-        assertThat(store.samples()).extracting(sample -> Sample.isStale(sample.value())).containsExactly(false, false, true);
+        assertThat(store.samples())
+                .extracting(sample -> Sample.isStale(sample.value()))
+                .containsExactly(false, false, true);
     }
 
     @Test
     void a_long_series_is_stored_whole_and_an_omitted_field_is_zero() {
-        ByteString samples = ByteString.copyFrom(IntStream.range(1, 5000).mapToObj(i -> sample(i, i)).toList());
+        ByteString samples = ByteString.copyFrom(
+                IntStream.range(1, 5000).mapToObj(i -> sample(i, i)).toList());
 
-        assertThat(write(series(UP, samples), series(label("__name__", "zero"), message(2))).status).isEqualTo(204);
+        assertThat(write(series(UP, samples), series(label("__name__", "zero"), message(2))).status)
+                .isEqualTo(204);
 
         assertThat(store.samples()).hasSize(5000);
         assertThat(store.samples().getLast()).isEqualTo(new Sample(Labels.of("__name__", "zero", "node", "elm"), 0, 0));
@@ -93,7 +101,9 @@ class RemoteWriteTest {
 
     @Test
     void refused_samples_give_400_with_the_reason_and_the_others_are_synced() {
-        ByteString manyLabels = ByteString.copyFrom(IntStream.range(0, RemoteWrite.MAX_LABELS).mapToObj(i -> label("l" + i, "v")).toList());
+        ByteString manyLabels = ByteString.copyFrom(IntStream.range(0, RemoteWrite.MAX_LABELS)
+                .mapToObj(i -> label("l" + i, "v"))
+                .toList());
         Map<String, ByteString> bad = Map.of(
                 "is late", series(UP, sample(0, 1)),
                 "appears twice", series(UP, UP, sample(9, 1)),
@@ -128,18 +138,20 @@ class RemoteWriteTest {
         String type = "application/x-protobuf;proto=";
 
         assertThat(Stream.of(
-                        Map.of("Content-Type", type + "io.prometheus.write.v2.Request"),
-                        Map.of("Content-Encoding", "zstd"),
-                        Map.of("Content-Type", type + "prometheus.WriteRequest"))
-                .map(headers -> new Exchange(servlet, "POST", "api/v1/write", headers, body).status))
+                                Map.of("Content-Type", type + "io.prometheus.write.v2.Request"),
+                                Map.of("Content-Encoding", "zstd"),
+                                Map.of("Content-Type", type + "prometheus.WriteRequest"))
+                        .map(headers -> new Exchange(servlet, "POST", "api/v1/write", headers, body).status))
                 .containsExactly(415, 415, 204);
     }
 
     @Test
     void a_body_past_a_limit_gives_413() {
         assertThat(post(new byte[RemoteWrite.MAX_COMPRESSED + 1]).status).isEqualTo(413);
-        assertThat(post(compress(new byte[RemoteWrite.MAX_DECOMPRESSED + 1])).text()).contains("limit of 8 MiB");
-        assertThat(write(series(UP, ByteString.copyFrom(Collections.nCopies(300_000, message(2))))).status).isEqualTo(413);
+        assertThat(post(compress(new byte[RemoteWrite.MAX_DECOMPRESSED + 1])).text())
+                .contains("limit of 8 MiB");
+        assertThat(write(series(UP, ByteString.copyFrom(Collections.nCopies(300_000, message(2))))).status)
+                .isEqualTo(413);
     }
 
     @Test
