@@ -35,6 +35,7 @@ public final class Assembler {
             "shell.ssh",
             "simulate",
             "spores",
+            "telemetry",
             "wasm");
 
     /// The core's bundles that contain large libraries. Packing them would slow the boot.
