@@ -31,4 +31,15 @@ public interface SourceConverter {
     /// @throws RepositoryException NOT_FOUND or UNAVAILABLE if an artifact cannot be downloaded; INVALID if a
     ///     source is malformed or unsupported, or a checksum does not match
     Result convert(Request request) throws RepositoryException;
+
+    /// Downloads one Maven artifact unchanged, without its dependencies.
+    ///
+    /// @param coordinates a `mvn:` URL or `GROUP:ARTIFACT:VERSION`
+    /// @return the file in the local Maven repository; the caller only reads it
+    /// @throws RepositoryException as [#convert]
+    /// @since 1.4
+    default Path download(String coordinates) throws RepositoryException {
+        throw new RepositoryException(
+                RepositoryException.Kind.UNAVAILABLE, "The loaded converter cannot download " + coordinates + ".");
+    }
 }

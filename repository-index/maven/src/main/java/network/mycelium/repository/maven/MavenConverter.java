@@ -1,5 +1,6 @@
 package network.mycelium.repository.maven;
 
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import network.mycelium.node.metrics.Metrics;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.SourceConverter;
+import network.mycelium.repository.maven.resolver.Coordinates;
 import network.mycelium.repository.maven.resolver.MavenSession;
 import network.mycelium.repository.maven.resolver.MavenSettings;
 import org.osgi.framework.BundleContext;
@@ -93,6 +95,14 @@ public final class MavenConverter implements SourceConverter, HealthCheck, Metri
             return new Result(List.copyOf(bundles), List.copyOf(warnings));
         } finally {
             conversions.with(outcome).add();
+        }
+    }
+
+    @Override
+    public Path download(String coordinates) throws RepositoryException {
+        System.Logger log = System.getLogger(MavenConverter.class.getName());
+        try (MavenSession session = session(warning -> log.log(Level.WARNING, warning))) {
+            return session.resolve(Coordinates.parse(coordinates)).getFile().toPath();
         }
     }
 

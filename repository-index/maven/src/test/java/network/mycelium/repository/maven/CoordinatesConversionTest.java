@@ -69,6 +69,14 @@ class CoordinatesConversionTest {
     }
 
     @Test
+    void a_plain_jar_is_downloaded_unchanged_and_without_its_dependencies() throws Exception {
+        Path jar = maven.deploy("app", "1.0", MavenFixture.plain("a.App"), dependency("gone", "1.0", ""));
+        assertThat(maven.converter.download("org.example:app:1.0")).hasSameBinaryContentAs(jar);
+        assertThatThrownBy(() -> maven.converter.download("org.example:gone:1.0"))
+                .hasMessageContaining("cannot be resolved");
+    }
+
+    @Test
     void a_missing_dependency_is_named() throws Exception {
         maven.deploy("app", "1.0", bundle("app", "1.0.0"), dependency("gone", "1.0", ""));
         assertThatThrownBy(() -> maven.convert("mvn:org.example/app/1.0"))
