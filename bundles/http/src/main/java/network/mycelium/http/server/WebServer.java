@@ -97,6 +97,9 @@ public final class WebServer implements AutoCloseable {
         var servlets = new ServletContextHandler("/", ServletContextHandler.NO_SESSIONS);
         servlets.setErrorHandler(new JsonErrors());
         servlets.addFilter(new FilterHolder(access), "/*", EnumSet.of(DispatcherType.REQUEST));
+        for (String path : RetryWhileAbsent.PATHS) {
+            servlets.addFilter(new FilterHolder(new RetryWhileAbsent()), path, EnumSet.of(DispatcherType.REQUEST));
+        }
         controller.getEventDispatcher().setActive(true);
         servlets.addEventListener(controller.getEventDispatcher());
         var dispatcher = new ServletHolder(controller.createDispatcherServlet());

@@ -116,6 +116,22 @@ class AccessFilterTest {
     }
 
     @Test
+    void a_sender_of_remote_write_is_told_to_retry_while_the_servlet_is_absent() throws Exception {
+        String sender = web.token("sender", Access.STANDARD);
+
+        assertThat(web.post("/api/v1/prometheus/write", sender, "").statusCode())
+                .isEqualTo(503);
+        assertThat(web.post("/api/v1/prometheus/write", "wrong", "").statusCode())
+                .isEqualTo(401);
+        assertThat(web.post("/api/v1/prometheus/other", sender, "").statusCode())
+                .isEqualTo(404);
+
+        web.serve("/api/v1/prometheus/*", new Who());
+        assertThat(web.post("/api/v1/prometheus/write", sender, "").statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
     void pages_are_open_and_the_api_and_metrics_are_not() throws Exception {
         assertThat(open("/page")).isEqualTo(200);
         assertThat(open("/metrics")).isEqualTo(401);
