@@ -90,7 +90,8 @@ record Aggregation(Evaluator evaluator, Expr.Aggregate aggregate, Grid grid) {
         int sign = aggregate.operator() == Aggregator.TOPK ? 1 : -1;
         var groups = new Groups<Ranking>(evaluator.query);
         evaluator.rows(aggregate.input(), grid, row -> {
-            Ranking ranking = groups.get(key(row), 0, () -> new Ranking(evaluator.query, grid, places, sign));
+            Ranking ranking =
+                    groups.get(key(row), grid.size() / 2, () -> new Ranking(evaluator.query, grid, places, sign));
             groups.hold(ranking.add(row));
         });
         groups.drain((_, ranking) -> ranking.finish(out));

@@ -62,7 +62,7 @@ record BinaryOperation(Evaluator evaluator, Expr.Binary binary, Grid grid) {
         filter(binary.right(), steps(binary.left(), out), false, out);
     }
 
-    /// The steps at which each key has a value. The rows go on to `out`.
+    /// The steps at which each key has a value. It passes the rows to `out`.
     private Groups<BitSet> steps(Expr input, Consumer<Row> out) {
         var steps = new Groups<BitSet>(evaluator.query);
         evaluator.rows(input, grid, row -> {

@@ -32,8 +32,8 @@ record FunctionCall(Evaluator evaluator, Expr.Call call, Grid grid) {
             case "clamp_min" -> clamp(scalar(1), grid.filled(Double.POSITIVE_INFINITY), out);
             case "clamp_max" -> clamp(grid.filled(Double.NEGATIVE_INFINITY), scalar(1), out);
             case "round" -> round(call.children().size() > 1 ? scalar(1) : grid.filled(1), out);
-            case "label_replace" -> relabel(LabelFunctions.replace(call), out);
-            case "label_join" -> relabel(LabelFunctions.join(call), out);
+            case "label_replace" -> relabel(LabelFunctions.replace(call, evaluator.query), out);
+            case "label_join" -> relabel(LabelFunctions.join(call, evaluator.query), out);
             case "histogram_quantile", "histogram_fraction" -> new Histograms(evaluator, call, grid).evaluate(out);
             case "predict_linear" -> {
                 double[] ahead = scalar(1);

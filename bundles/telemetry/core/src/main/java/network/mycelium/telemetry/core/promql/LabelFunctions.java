@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import network.mycelium.telemetry.core.series.LabelFilter;
+import network.mycelium.telemetry.core.series.LabelRegex;
 import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryException;
@@ -18,6 +18,8 @@ import network.mycelium.telemetry.series.QueryException.Kind;
 final class LabelFunctions {
     /// Nested calls could otherwise double a value's length at each level.
     private static final int MAX_VALUE_LENGTH = 16_384;
+    /// RE2 keeps the positions of all groups for each instruction.
+    private static final int MAX_GROUPS = 100;
 
     private LabelFunctions() {}
 
@@ -26,18 +28,29 @@ final class LabelFunctions {
         Optional<String> apply(Labels labels);
     }
 
-    static Rewrite replace(Expr.Call call) {
+    static Rewrite replace(Expr.Call call, Query query) {
         checkTarget(call);
-        Pattern pattern = LabelFilter.regex(call.text(4));
+        Pattern pattern = LabelRegex.compile(call.text(4));
+        if (pattern.groupCount() > MAX_GROUPS) {
+            throw new QueryException(
+                    Kind.LIMIT,
+                    "label_replace exceeds the limit of %s groups. Write others as (?:...).".formatted(MAX_GROUPS));
+        }
+        // An instruction takes about as much memory as eight samples.
+        query.hold(8L * pattern.programSize());
         return labels -> {
-            Matcher match = pattern.matcher(labels.get(call.text(3)));
-            return match.matches() ? Optional.of(expand(call.text(2), match)) : Optional.empty();
+            String value = labels.get(call.text(3));
+            query.worked(LabelRegex.steps(pattern, value) + call.text(2).length());
+            Matcher match = pattern.matcher(value);
+            return LabelRegex.guarded(
+                    call.text(4), () -> match.matches() ? Optional.of(expand(call.text(2), match)) : Optional.empty());
         };
     }
 
-    static Rewrite join(Expr.Call call) {
+    static Rewrite join(Expr.Call call, Query query) {
         checkTarget(call);
         return labels -> {
+            query.worked(call.children().size());
             var value = new StringBuilder();
             for (int i = 3; i < call.children().size(); i++) {
                 checkLength(value.append(i > 3 ? call.text(2) : "").append(labels.get(call.text(i))));

@@ -6,7 +6,7 @@ import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;
 import network.mycelium.telemetry.series.Sample;
 
-/// The values of one series at all steps of a grid. Whoever receives a row owns its array and may change it.
+/// The values of one series at all steps of a grid. The receiver of a row owns its array and may change it.
 ///
 /// Two rows of one expression may have the same labels, and are then parts of one series.
 ///

@@ -30,7 +30,8 @@ final class SelectorParser {
                 && matchers.stream().skip(1).anyMatch(matcher -> matcher.name().equals(Labels.NAME))) {
             throw in.error(start, "The selector names its metric twice");
         }
-        if (metric.isEmpty() && new LabelFilter(matchers).test(Labels.EMPTY)) {
+        LabelFilter filter = filter(matchers, start);
+        if (metric.isEmpty() && filter.test(Labels.EMPTY)) {
             throw in.error(start, "A selector needs a metric's name, or a matcher that refuses the empty value");
         }
         return new Expr.Selector(List.copyOf(matchers), Expr.Shift.NONE);
@@ -45,10 +46,9 @@ final class SelectorParser {
         LabelMatcher.Type type = matcherType();
         int start = in.position();
         String value = in.string();
-        if (type == LabelMatcher.Type.REGEX || type == LabelMatcher.Type.NOT_REGEX) {
-            checkRegex(value, start);
-        }
-        return new LabelMatcher(name, type, value);
+        var matcher = new LabelMatcher(name, type, value);
+        filter(List.of(matcher), start);
+        return matcher;
     }
 
     private LabelMatcher.Type matcherType() {
@@ -64,11 +64,12 @@ final class SelectorParser {
         throw in.expected("=, !=, =~ or !~");
     }
 
-    private void checkRegex(String expression, int start) {
+    /// Compiles matchers, and adds their position to an error.
+    private LabelFilter filter(List<LabelMatcher> matchers, int start) {
         try {
-            LabelFilter.regex(expression);
+            return new LabelFilter(matchers);
         } catch (QueryException e) {
-            throw in.error(start, e.getMessage().replaceFirst("\\.$", ""));
+            throw new QueryException(e.kind(), in.where(start) + e.getMessage(), e);
         }
     }
 

@@ -229,17 +229,29 @@ final class Tokens {
     }
 
     QueryException expected(String what) {
+        return error(at, "Expected " + what + " but found " + (atEnd() ? "the end" : describeNext()));
+    }
+
+    /// Pasted text may contain invisible characters or typographic quotes, so these are named by their code.
+    private String describeNext() {
         String word = peekWord();
-        String found =
-                atEnd() ? "the end" : '"' + (word.isEmpty() ? Character.toString(text.codePointAt(at)) : word) + '"';
-        return error(at, "Expected " + what + " but found " + found);
+        int next = text.codePointAt(at);
+        if (next < ' ' || next > '~') {
+            return "the character U+%04X".formatted(next);
+        }
+        return '"' + (word.isEmpty() ? Character.toString(next) : word) + '"';
     }
 
     /// @param sentence has no full stop
     QueryException error(int position, String sentence) {
+        return new QueryException(Kind.INVALID, where(position) + sentence + ".");
+    }
+
+    /// The start of an error message, such as `At column 5: `.
+    String where(int position) {
         long line = 1 + text.chars().limit(position).filter(c -> c == '\n').count();
         int column = position - text.lastIndexOf('\n', position - 1);
         String where = text.strip().contains("\n") || line > 1 ? "line " + line + ", column " : "column ";
-        return new QueryException(Kind.INVALID, "At " + where + column + ": " + sentence + ".");
+        return "At " + where + column + ": ";
     }
 }

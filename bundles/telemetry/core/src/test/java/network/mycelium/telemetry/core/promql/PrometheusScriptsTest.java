@@ -21,12 +21,16 @@ class PrometheusScriptsTest {
             }
         }
 
-        script.experimental.forEach(name -> System.out.println("experimental: " + name));
-        script.nativeHistograms.forEach(name -> System.out.println("native histogram: " + name));
         System.out.printf(
-                "%d passed, %d failed; left out: %d experimental, %d with native histograms%n",
-                script.passed.size(), script.failed.size(), script.experimental.size(), script.nativeHistograms.size());
+                "%d passed, %d more passed on classic buckets or floats, %d failed;"
+                        + " left out: %d experimental, %d with native histograms%n",
+                script.passed.size(),
+                script.adapted.size(),
+                script.failed.size(),
+                script.experimental.size(),
+                script.nativeHistograms.size());
         assertThat(script.failed).isEmpty();
         assertThat(script.passed).hasSizeGreaterThan(600);
+        assertThat(script.adapted).hasSizeGreaterThan(40);
     }
 }

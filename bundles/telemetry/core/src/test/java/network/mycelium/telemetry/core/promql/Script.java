@@ -18,9 +18,15 @@ final class Script {
     private static final Pattern EVAL = Pattern.compile(
             "eval(?:_(\\w+))?\\s+(?:instant\\s+at\\s+(\\S+)|range\\s+from\\s+(\\S+)\\s+to\\s+(\\S+)\\s+step\\s+(\\S+))"
                     + "\\s+(.+)");
+    /// The histogram `mixed` repeats a bound, and Prometheus expects different results for its two forms.
+    private static final Pattern HAS_CLASSIC_FORM = Pattern.compile("histogram_(quantile|fraction)\\((?!.*mixed).*");
+
     private static final long MINUTE = 60_000;
 
     final List<String> passed = new ArrayList<>();
+    /// Cases with native histograms that passed on the classic buckets, or on the floats alone.
+    final List<String> adapted = new ArrayList<>();
+
     final List<String> failed = new ArrayList<>();
     final List<String> experimental = new ArrayList<>();
     final List<String> nativeHistograms = new ArrayList<>();
@@ -67,11 +73,20 @@ final class Script {
     private List<String> outcome(Matcher eval, List<String> body) {
         String mode = Objects.requireNonNullElse(eval.group(1), "");
         String query = eval.group(6);
+        List<String> outcome = passed;
         try {
-            if (PromQl.selectors(query).stream().anyMatch(data::hasNativeHistogram)) {
+            if (PromQl.selectors(query).stream().anyMatch(data::hasMixedSamples)) {
                 return nativeHistograms;
+            } else if (PromQl.selectors(query).stream().anyMatch(data::hasConvertedHistogram)) {
+                if (!HAS_CLASSIC_FORM.matcher(query).matches()) {
+                    return nativeHistograms;
+                }
+                query = classicForm(query);
+                outcome = adapted;
+            } else if (PromQl.selectors(query).stream().anyMatch(data::hasNativeSamples)) {
+                outcome = adapted;
             }
-            QueryResult result = eval.group(2) == null ? range(eval, body) : instant(eval, mode, body);
+            QueryResult result = eval.group(2) == null ? range(eval, query, body) : instant(eval, query, mode, body);
             assertThat(mode).as("The query succeeded").isNotEqualTo("fail");
             assertThat(result.warnings().isEmpty()).as("no warnings").isNotEqualTo(mode.equals("warn"));
         } catch (QueryException e) {
@@ -82,22 +97,31 @@ final class Script {
                 throw e;
             }
         }
-        return passed;
+        return outcome;
     }
 
-    private QueryResult range(Matcher eval, List<String> body) {
+    /// Selects the buckets instead of the native histogram that Prometheus makes of them, and keeps `le` in sums.
+    private String classicForm(String query) {
+        String buckets = query;
+        for (String name : data.convertedNames()) {
+            buckets = buckets.replaceAll("\\b" + name + "\\b(\\\\+d\\*)?", "$0_bucket");
+        }
+        return buckets.contains(" by (")
+                ? buckets.replace(" by (", " by (le, ")
+                : buckets.replaceAll("\\b(sum|avg)\\(", "$1 by (le) (");
+    }
+
+    private QueryResult range(Matcher eval, String query, List<String> body) {
         long start = PromQl.duration(eval.group(3));
         long step = PromQl.duration(eval.group(5));
-        QueryResult result =
-                engine.range(data, eval.group(6), start, PromQl.duration(eval.group(4)), step, () -> false);
+        QueryResult result = engine.range(data, query, start, PromQl.duration(eval.group(4)), step, () -> false);
         compare(samples(result), expected(body, start, step), false);
         return result;
     }
 
     /// As Prometheus does, this also runs the case as the middle step of a range query.
-    private QueryResult instant(Matcher eval, String mode, List<String> body) {
+    private QueryResult instant(Matcher eval, String query, String mode, List<String> body) {
         long time = PromQl.duration(eval.group(2));
-        String query = eval.group(6);
         QueryResult result = engine.instant(data, query, time, () -> false);
         compare(samples(result), expected(body, time, 1), mode.equals("ordered"));
         if (!query.contains("start()") && !query.contains("end()")) {

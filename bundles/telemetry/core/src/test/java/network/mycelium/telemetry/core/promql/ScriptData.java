@@ -33,7 +33,8 @@ final class ScriptData implements SeriesSource {
     }
 
     private final Map<Labels, TreeMap<Long, Double>> series = new TreeMap<>();
-    private final Set<Labels> histograms = new HashSet<>();
+    private final Set<Labels> withNativeSamples = new HashSet<>();
+    private final Set<Labels> convertedHistograms = new HashSet<>();
 
     static Labels labelsOf(String selector) {
         Map<String, String> labels = new HashMap<>();
@@ -66,11 +67,11 @@ final class ScriptData implements SeriesSource {
 
     /// @param converted whether Prometheus also makes a native histogram of the buckets
     void load(String text, long interval, boolean converted) {
+        // A node refuses native histograms, and stores the floats between them.
+        Line line = Line.parse(text.replaceAll("\\{\\{.*?}}", "_"));
         if (text.contains("{{")) {
-            histograms.add(Line.parse(text.substring(0, text.indexOf("{{")) + " 0").labels);
-            return;
+            withNativeSamples.add(line.labels);
         }
-        Line line = Line.parse(text);
         for (int i = 0; i < line.values.size(); i++) {
             if (line.values.get(i) != null) {
                 series.computeIfAbsent(line.labels, _ -> new TreeMap<>()).put(i * interval, line.values.get(i));
@@ -78,18 +79,31 @@ final class ScriptData implements SeriesSource {
         }
         String name = line.labels.metric();
         if (converted && name.endsWith("_bucket")) {
-            histograms.add(line.labels.without("le").with(Labels.NAME, name.replaceFirst("_bucket$", "")));
+            convertedHistograms.add(line.labels.without("le").with(Labels.NAME, name.replaceFirst("_bucket$", "")));
         }
     }
 
-    boolean hasNativeHistogram(List<LabelMatcher> matchers) {
-        return histograms.stream().anyMatch(new LabelFilter(matchers));
+    boolean hasNativeSamples(List<LabelMatcher> matchers) {
+        return withNativeSamples.stream().anyMatch(new LabelFilter(matchers));
+    }
+
+    /// Whether a series has both kinds of samples, so that a native histogram can hide a float.
+    boolean hasMixedSamples(List<LabelMatcher> matchers) {
+        return withNativeSamples.stream().filter(series::containsKey).anyMatch(new LabelFilter(matchers));
+    }
+
+    boolean hasConvertedHistogram(List<LabelMatcher> matchers) {
+        return convertedHistograms.stream().anyMatch(new LabelFilter(matchers));
+    }
+
+    List<String> convertedNames() {
+        return convertedHistograms.stream().map(Labels::metric).distinct().toList();
     }
 
     /// Gives exactly the period, so that a query fails if it asks for too little.
     @Override
     public List<Selected> select(List<LabelMatcher> matchers, long from, long to) {
-        var filter = new LabelFilter(matchers);
+        LabelFilter filter = LabelFilter.metered(matchers);
         List<Selected> found = new ArrayList<>();
         series.forEach((labels, all) -> {
             if (filter.test(labels)) {

@@ -55,11 +55,11 @@ public final class PrometheusServlet extends HttpServlet {
     static final int MAX_FORM = 256 << 10;
     private static final long serialVersionUID = 1;
     private static final Logger LOG = System.getLogger(PrometheusServlet.class.getName());
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(30);
 
     private final transient TimeSeries series;
-    private final transient Turns queries = new Turns(3, PATIENCE);
-    private final transient Turns writes = new Turns(3, PATIENCE);
+    private final transient RequestSlots queries = new RequestSlots(3, QUEUE_TIMEOUT);
+    private final transient RequestSlots writes = new RequestSlots(3, QUEUE_TIMEOUT);
 
     @Activate
     public PrometheusServlet(@Reference TimeSeries series) {
@@ -137,9 +137,9 @@ public final class PrometheusServlet extends HttpServlet {
             throws IOException, InterruptedException {
         Optional<Long> timeout = parameters.duration("timeout");
         var api = new QueryApi(series, parameters, System.currentTimeMillis());
-        try (Turns.Turn turn = queries.take()) {
+        try (RequestSlots.Slot slot = queries.take()) {
             Answer answer =
-                    timeout.isEmpty() ? api.answer(route) : within(timeout.get(), turn, () -> api.answer(route));
+                    timeout.isEmpty() ? api.answer(route) : within(timeout.get(), slot, () -> api.answer(route));
             response.setContentType("application/json");
             Writer out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), UTF_8));
             answer.write(out);
@@ -147,11 +147,12 @@ public final class PrometheusServlet extends HttpServlet {
         }
     }
 
-    /// Stops waiting after the client's timeout. The query keeps its turn until it ends, at the node's own time limit.
-    private static Answer within(long millis, Turns.Turn turn, Supplier<Answer> query) throws InterruptedException {
-        turn.share();
+    /// Stops waiting after the client's timeout. The query keeps its slot until it ends, at the node's own time limit.
+    private static Answer within(long millis, RequestSlots.Slot slot, Supplier<Answer> query)
+            throws InterruptedException {
+        slot.share();
         var task = new FutureTask<>(() -> {
-            try (turn) {
+            try (slot) {
                 return query.get();
             }
         });

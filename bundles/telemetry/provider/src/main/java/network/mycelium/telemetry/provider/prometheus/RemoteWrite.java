@@ -87,7 +87,7 @@ final class RemoteWrite {
                 store.sync();
             }
         } catch (IOException e) {
-            throw new Refusal(400, "The body is no valid WriteRequest of remote write 1.0: " + e.getMessage(), e);
+            throw new Refusal(400, "The body is not a valid WriteRequest of remote write 1.0: " + e.getMessage(), e);
         } catch (IllegalStateException e) {
             throw new Refusal(503, "The node cannot store samples now: " + e.getMessage(), e);
         }

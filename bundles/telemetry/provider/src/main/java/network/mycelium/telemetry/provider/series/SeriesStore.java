@@ -191,7 +191,7 @@ final class SeriesStore {
     ///
     /// @param warnings receives a sentence if stored samples cannot be read
     void select(List<LabelMatcher> matchers, long from, long to, Consumer<Chunk> found, Consumer<String> warnings) {
-        var filter = new LabelFilter(matchers);
+        LabelFilter filter = LabelFilter.metered(matchers);
         List<Chunk> recent;
         // Memory comes first: a chunk leaves it only after its block is listed.
         synchronized (head) {

@@ -160,14 +160,14 @@ class QueryApiTest {
     }
 
     @Test
-    void a_turn_is_free_again_when_all_its_holders_have_left() throws InterruptedException {
-        var turns = new Turns(1, Duration.ZERO);
-        Turns.Turn turn = turns.take();
-        turn.share();
+    void a_slot_is_free_again_when_all_its_holders_have_left() throws InterruptedException {
+        var slots = new RequestSlots(1, Duration.ZERO);
+        RequestSlots.Slot slot = slots.take();
+        slot.share();
 
-        turn.close();
-        assertThatThrownBy(turns::take).hasMessageContaining("limit of 1");
-        turn.close();
-        turns.take().close();
+        slot.close();
+        assertThatThrownBy(slots::take).hasMessageContaining("limit of 1");
+        slot.close();
+        slots.take().close();
     }
 }

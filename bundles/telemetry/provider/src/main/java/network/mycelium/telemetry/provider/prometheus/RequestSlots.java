@@ -6,19 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Lets a few requests run at once, since each may need many megabytes. The others wait in order.
-final class Turns {
+final class RequestSlots {
     private final Semaphore free;
     private final int count;
-    private final Duration patience;
+    private final Duration timeout;
 
-    Turns(int count, Duration patience) {
+    RequestSlots(int count, Duration timeout) {
         this.free = new Semaphore(count, true);
         this.count = count;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /// Ends when all its holders have closed it.
-    final class Turn implements AutoCloseable {
+    final class Slot implements AutoCloseable {
         private final AtomicInteger holders = new AtomicInteger(1);
 
         /// Adds a holder.
@@ -34,10 +34,10 @@ final class Turns {
         }
     }
 
-    Turn take() throws InterruptedException {
-        if (!free.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+    Slot take() throws InterruptedException {
+        if (!free.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new Refusal(503, "The node is at its limit of %s such requests at once. Try again.".formatted(count));
         }
-        return new Turn();
+        return new Slot();
     }
 }
