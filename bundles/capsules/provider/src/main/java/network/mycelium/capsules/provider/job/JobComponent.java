@@ -98,6 +98,7 @@ public final class JobComponent {
         registrations = List.of(
                 context.registerService(Jobs.class, node.queue, null),
                 context.registerService(MetricSource.class, node.metrics, null),
+                context.registerService(MetricSource.class, node.executor.usage, null),
                 context.registerService(HealthCheck.class, node, null),
                 context.registerService(StatusLine.class, new Status(), null));
     }

@@ -28,7 +28,7 @@ final class JobNode implements AutoCloseable, HealthCheck {
     private final ControlLoop sweeper = ControlLoop.adaptive("job-sweep", SWEEP, this::sweep);
     private final WorkDirectory work;
     private final RunnerLoader loader;
-    private final TaskExecutor executor;
+    final TaskExecutor executor;
     private final Dispatcher dispatcher;
     private final JobServer server;
     private AutoCloseable protocol = () -> {};

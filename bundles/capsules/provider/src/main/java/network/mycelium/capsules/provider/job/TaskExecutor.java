@@ -44,6 +44,8 @@ final class TaskExecutor {
     private static final Duration GRANT_POLL = Duration.ofMillis(5);
     static final long MAX_PROGRAM_BYTES = 256L << 20;
 
+    final JobUsage usage = new JobUsage(System::nanoTime);
+
     private final JobServices services;
     private final ContentPins pins;
     private final WorkDirectory work;
@@ -80,6 +82,7 @@ final class TaskExecutor {
         try (GrantPart _ = new GrantPart(order);
                 RunnerLoader.Use use = loader.use(action.kind())) {
             execution.run(use.runner, sink);
+            usage.add(Capsules.brief(order.job().id()), execution.result.usage());
             runs.with(order.job().signer().equals(services.self()) ? "self" : "member")
                     .add();
             complete = true;
