@@ -1,0 +1,67 @@
+package network.mycelium.telemetry.provider.collect;
+
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.function.Function;
+import network.mycelium.storage.Log;
+import network.mycelium.storage.StorageException;
+import network.mycelium.storage.Stores;
+
+/// One value on the disk: the last record of a log, which is open only during a call. Thread-safe.
+public final class SavedValue {
+    private static final System.Logger LOG = System.getLogger(SavedValue.class.getName());
+    private static final long QUOTA = 4L * Log.MAX_APPEND;
+
+    private final Stores stores;
+    private final String name;
+    private final Log.Options options;
+    private volatile String problem = "";
+
+    public SavedValue(Stores stores, String name, boolean inBackups) {
+        this.stores = stores;
+        this.name = name;
+        options = new Log.Options(QUOTA, inBackups);
+    }
+
+    /// Empty if nothing was saved, or if there is a [#problem].
+    ///
+    /// @param decoder throws an `IllegalArgumentException` for invalid bytes
+    public synchronized <T> Optional<T> read(Function<byte[], T> decoder) {
+        try {
+            Log log = stores.log(name, options);
+            log.damage().forEach(damage -> failed(damage.what()));
+            return log.first() == log.next()
+                    ? Optional.empty()
+                    : Optional.of(decoder.apply(log.read(log.next() - 1, 1).getFirst()));
+        } catch (StorageException | IllegalArgumentException e) {
+            failed(e.getMessage());
+            return Optional.empty();
+        } finally {
+            stores.close(name);
+        }
+    }
+
+    private void failed(String why) {
+        problem = "the store %s cannot be read: %s".formatted(name, why);
+        LOG.log(Level.WARNING, problem);
+    }
+
+    /// @throws StorageException if the disk is full or has failed; the earlier value then stays
+    public synchronized void write(byte[] value) {
+        try {
+            Log log = stores.log(name, options);
+            if (!log.damage().isEmpty()) {
+                log.truncateBefore(log.next() + 1);
+            }
+            log.truncateBefore(log.append(value));
+            problem = "";
+        } finally {
+            stores.close(name);
+        }
+    }
+
+    /// Why the saved value could not be read. The next write ends it.
+    public Optional<String> problem() {
+        return Optional.of(problem).filter(text -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,2 @@
+/// Anomaly scores, forecasts and energy.
+package network.mycelium.telemetry.provider.detect;
