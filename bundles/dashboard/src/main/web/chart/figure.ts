@@ -123,6 +123,7 @@ export class Figure {
       this.plot.draw(drawing);
     }).catch((error: Error) => {
       this.notes.textContent = `Cannot draw the chart: ${error.message}. Reload the page.`;
+      this.notes.hidden = false;
     });
   }
 

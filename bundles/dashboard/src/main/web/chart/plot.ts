@@ -1,4 +1,5 @@
 // The only module that uses uPlot. The page loads it with the first chart that has data.
+/// <reference path="./styles.d.ts" />
 import uPlot from 'uplot';
 import { theme } from '../page/theme.ts';
 import type { Scale, Tick } from './axes.ts';

@@ -90,6 +90,21 @@ export function chartView(part: ChartPart, client: Client, given: Row, hideEmpty
   };
 }
 
+/** The grid of charts that follow each other. */
+export function chartGrid(): HTMLElement {
+  return h('div', { class: 'charts' }, h('p', { class: 'notes', hidden: true }));
+}
+
+/** Shows the notes that all charts of a grid have once, above them. */
+export function gatherNotes(grid: Element): void {
+  const [common, ...own] = grid.querySelectorAll<HTMLElement>('.notes');
+  const text = own[0]?.textContent ?? '';
+  const isCommon = text !== '' && own.length > 1 && own.every((notes) => notes.textContent === text);
+  own.forEach((notes) => notes.toggleAttribute('hidden', isCommon));
+  common?.replaceChildren(isCommon ? text : '');
+  common?.toggleAttribute('hidden', !isCommon);
+}
+
 function inputForm({ name, label, hint }: NonNullable<ChartPart['input']>, submit: (text: string) => void): Node {
   const input = h('input', {
     name, placeholder: hint, 'aria-label': label, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',

@@ -13,7 +13,7 @@ import { button, facts, panel } from '../view/panel.ts';
 import type { Column } from '../view/table.ts';
 import { Table } from '../view/table.ts';
 import { action } from './actions.ts';
-import { chartView } from './chart.ts';
+import { chartGrid, chartView, gatherNotes } from './chart.ts';
 import { drawDag } from './dag.ts';
 import type { ActionDefinition, DagPart, FactsPart, Part, SectionDefinition, SourceDefinition, TablePart, UsagePart }
   from './definition.ts';
@@ -77,6 +77,7 @@ export function declared(definition: SectionDefinition, context: Context, variab
     problems.hidden = problems.textContent === '';
     problems.classList.toggle('problem', failures().length > 0);
     views.forEach((view) => view.draw?.());
+    element.querySelectorAll('.charts').forEach(gatherNotes);
   }
 
   const notice = (text: string, detail = ''): Notice => ({ condition: 'warn', text, detail, section: definition.id });
@@ -113,11 +114,12 @@ function arranged(parts: Part[], views: View[]): HTMLElement[] {
   views.forEach(({ element }, i) => {
     if (parts[i]?.show !== 'chart') {
       elements.push(element);
-    } else if (parts[i - 1]?.show === 'chart') {
-      elements.at(-1)?.append(element);
-    } else {
-      elements.push(h('div', { class: 'charts' }, element));
+      return;
     }
+    if (parts[i - 1]?.show !== 'chart') {
+      elements.push(chartGrid());
+    }
+    elements.at(-1)?.append(element);
   });
   return elements;
 }

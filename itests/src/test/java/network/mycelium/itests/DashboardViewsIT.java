@@ -42,7 +42,8 @@ class DashboardViewsIT {
                 }
             }
         }
-        assertThat(components).contains("containers", "ram", "ipfs", "bft", "spores", "trust", "jobs", "wasm");
+        assertThat(components)
+                .contains("containers", "ram", "ipfs", "bft", "spores", "trust", "jobs", "wasm", "telemetry");
     }
 
     private void check(Object value, boolean isPolled) {

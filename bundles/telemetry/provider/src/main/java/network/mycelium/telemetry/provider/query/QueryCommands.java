@@ -1,6 +1,7 @@
 package network.mycelium.telemetry.provider.query;
 
 import java.time.Clock;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -48,7 +49,7 @@ public final class QueryCommands implements CommandGroup {
 
     @Activate
     public QueryCommands(@Reference TimeSeries series) {
-        this(series, Clock.systemDefaultZone());
+        this(series, Clock.system(ZoneId.systemDefault()));
     }
 
     QueryCommands(TimeSeries series, Clock clock) {
