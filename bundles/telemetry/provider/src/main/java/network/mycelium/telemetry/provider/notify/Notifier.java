@@ -12,10 +12,11 @@ public interface Notifier {
 
     /// Queues a notification, and retries it with backoff. Never waits for the receiver.
     ///
-    /// Each channel delivers in order. A notification replaces an undelivered one of the same
-    /// group, and takes over its
-    /// resolved alerts; both futures then complete together. After a restart, sending a notification again that was
-    /// still queued causes no duplicate.
+    /// A channel delivers one notification at a time, the oldest first. One that fails does not
+    /// block other groups. A
+    /// notification replaces an undelivered one of the same group, and takes over its resolved alerts; both futures
+    /// then complete together. After a restart, sending a notification again that was still queued
+    /// causes no duplicate.
     ///
     /// @return completes, on any thread, when the receiver has accepted it. It fails if the channel
     /// does not exist, its

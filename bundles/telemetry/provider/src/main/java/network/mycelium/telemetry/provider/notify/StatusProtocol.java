@@ -1,0 +1,49 @@
+package network.mycelium.telemetry.provider.notify;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.core.wire.MessageCodec;
+import network.mycelium.libp2p.core.wire.RequestResponse;
+import network.mycelium.support.protobuf.StrictParser;
+import network.mycelium.telemetry.core.wire.ChannelStatus;
+import network.mycelium.telemetry.core.wire.ChannelStatuses;
+
+/// Both sides of `/mycelium/alert-channels/1`. Any member may deliver, so `alert channels` asks all of them.
+final class StatusProtocol {
+    static final String ID = "/mycelium/alert-channels/1";
+
+    private final Host host;
+    private final RequestResponse<Void, ChannelStatuses> rpc = RequestResponse.withoutRequest(
+            ID,
+            Duration.ofSeconds(3),
+            new MessageCodec<>(256 << 10, ChannelStatuses::toByteArray, StatusProtocol::parse));
+
+    StatusProtocol(Host host) {
+        this.host = host;
+    }
+
+    private static ChannelStatuses parse(byte[] bytes) {
+        return new StrictParser<>(ChannelStatuses.getDescriptor(), ChannelStatuses.parser())
+                .limit(ChannelStatuses.getDescriptor(), "channels", 256)
+                .parse(bytes);
+    }
+
+    /// @return closing it withdraws the protocol
+    AutoCloseable serve(Supplier<List<ChannelStatus>> statuses, Predicate<PeerId> admitted) {
+        return host.handle(
+                ID,
+                rpc.server((peer, _) -> ChannelStatuses.newBuilder()
+                                .addAllChannels(admitted.test(peer) ? statuses.get() : List.of())
+                                .build())
+                        .limitStreamsPerPeer(4));
+    }
+
+    List<ChannelStatus> ask(PeerId peer) throws IOException {
+        return rpc.call(host, peer, null).getChannelsList();
+    }
+}
