@@ -31,6 +31,7 @@ class TelemetryDashboardIT {
     private Browser browser;
     private DashboardPage page;
     private Path downloads;
+    private HttpAccess http;
 
     @Test
     void it_charts_three_nodes_and_keeps_the_series_of_a_killed_one() throws Exception {
@@ -55,6 +56,8 @@ class TelemetryDashboardIT {
             elm.kill();
             showsTheKilledNode(founder);
             showsItsPage();
+            showsAService();
+            showsASensor();
             answersAQuery();
             namesTheMissing(network, founder);
         }
@@ -65,8 +68,9 @@ class TelemetryDashboardIT {
         page = new DashboardPage(browser);
         downloads = Files.createDirectory(temp.resolve("downloads"));
         browser.saveTo(downloads);
-        browser.window(1360, 640, false);
-        browser.open(HttpAccess.open(node, "dashboard", "operator").dashboard());
+        browser.window(1360, 400, false);
+        http = HttpAccess.open(node, "dashboard", "operator");
+        browser.open(http.dashboard());
         browser.awaitValue("document.querySelector('#hosts select.period') !== null", true);
         browser.value("""
                 (() => {
@@ -109,6 +113,27 @@ class TelemetryDashboardIT {
         page.follow("members", "elm");
         browser.awaitValue(count("#node-history .keys button[title=user], #node-history .keys button[title=used]"), 2);
         assertThat(browser.value(count("#node-history .problem:not([hidden])"))).isEqualTo(0);
+        page.back();
+    }
+
+    private void showsAService() throws Exception {
+        PushedSamples.ramp(http, "__name__", "mycelium_container_memory_bytes", "container", "web-shop-0123abcd");
+        PushedSamples.ramp(
+                http, "__name__", "mycelium_container_processor_seconds_total", "container", "web-shop-0123abcd");
+        PushedSamples.ramp(http, "__name__", "mycelium_service_connections", "service", "web-shop");
+        awaitCharts("service-charts", 3, "web-shop");
+        browser.value("location.hash = '#/service/web-shop'");
+        awaitCharts("service-history", 3, "founder");
+        page.back();
+    }
+
+    private void showsASensor() throws Exception {
+        PushedSamples.ramp(http, "__name__", "sensor_temperature", "device", "bed", "sensor", HOSTILE);
+        awaitCharts("sensors", 1, HOSTILE + " bed");
+        assertThat(page.save("sensors", "CSV", downloads, "sensor_temperature.csv"))
+                .startsWith("time,'" + HOSTILE + " bed");
+        browser.value("location.hash = '#/sensor/' + encodeURIComponent(%s)".formatted(JSONObject.quote(HOSTILE)));
+        awaitCharts("sensor-readings", 1, HOSTILE + " bed");
         page.back();
     }
 
