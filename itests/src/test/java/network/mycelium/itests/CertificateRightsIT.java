@@ -88,6 +88,7 @@ class CertificateRightsIT {
                     "/mycelium/job/1 run a task; read and store cached results",
                     ask(new ProtoWriter().varint(1, JOB_LOOKUP).toBytes())),
             entry("/mycelium/capsules/1 list and download capsules", ask(new byte[0])),
+            entry("/mycelium/series/1 read and replicate time series", ask(new byte[0], "Only members")),
             entry("/mycelium/images/1 download images", tell()),
             entry("/mycelium/container/1 read a container's log", ask(container("[]"), "access, and")),
             entry(
@@ -179,7 +180,7 @@ class CertificateRightsIT {
         }
         network.amend(List.of(founder), "rule", "trust", "quorum", "--validators", "founder,standard,second,third");
         for (String component : List.of(
-                "bft", "spores", "ipfs", "containers", "ram", "trust", "market", "mesh", "simulate", "jobs", "wasm")) {
+                "bft", "spores", "ipfs", "containers", "ram", "trust", "market", "mesh", "simulate", "jobs", "wasm", "telemetry", "models")) {
             founder.send("component", "load", component).ok();
         }
     }

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.metrics.Counter;
+import network.mycelium.node.metrics.Metrics;
 import network.mycelium.storage.StorageException;
 import network.mycelium.telemetry.core.wire.ReplicaPosition;
 import network.mycelium.telemetry.core.wire.SeriesResponse;
@@ -25,11 +27,20 @@ final class Replication {
     private final SeriesProtocol protocol;
     private final LocalSeries local;
     private final InstantSource clock;
+    private final Counter updates;
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
     record Failure(Instant since, String reason) {}
 
-    Replication(Members members, MemberRights rights, SeriesProtocol protocol, LocalSeries local, InstantSource clock) {
+    Replication(
+            Members members,
+            MemberRights rights,
+            SeriesProtocol protocol,
+            LocalSeries local,
+            InstantSource clock,
+            Metrics metrics) {
+        updates = metrics.counter(
+                "mycelium_telemetry_replica_updates_total", "Completed updates of the replicas on this node.");
         this.members = members;
         this.rights = rights;
         this.protocol = protocol;
@@ -86,6 +97,7 @@ final class Replication {
             }
             local.replicas.position(key, response.getPosition());
             if (!response.getMore()) {
+                updates.add(1);
                 return false;
             }
         }

@@ -71,7 +71,7 @@ final class SeriesNode implements TimeSeries, AutoCloseable {
         protocol = new SeriesProtocol(host);
         local = new LocalSeries(
                 stores, settings.store, clock, ThreadLocalRandom.current().nextLong(), metrics);
-        replication = new Replication(members, rights, protocol, local, clock);
+        replication = new Replication(members, rights, protocol, local, clock, metrics);
         queries = metrics.counter("mycelium_telemetry_queries_total", "Queries that this node has run.", "outcome");
         metrics.gauge(
                 "mycelium_telemetry_series",
