@@ -23,12 +23,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import network.mycelium.telemetry.core.promql.PromQl;
+import network.mycelium.telemetry.provider.alert.PrometheusAlerts;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;
 import network.mycelium.telemetry.series.TimeSeries;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// Serves Prometheus's API below `/api/v1/prometheus/`. Clients such as Grafana append `/api/v1/` to their URL, so
 /// each route is also there.
@@ -60,6 +63,9 @@ public final class PrometheusServlet extends HttpServlet {
     private final transient TimeSeries series;
     private final transient RequestSlots queries = new RequestSlots(3, QUEUE_TIMEOUT);
     private final transient RequestSlots writes = new RequestSlots(3, QUEUE_TIMEOUT);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    transient volatile PrometheusAlerts alerts;
 
     @Activate
     public PrometheusServlet(@Reference TimeSeries series) {
@@ -136,7 +142,7 @@ public final class PrometheusServlet extends HttpServlet {
     private void query(String route, Parameters parameters, HttpServletResponse response)
             throws IOException, InterruptedException {
         Optional<Long> timeout = parameters.duration("timeout");
-        var api = new QueryApi(series, parameters, System.currentTimeMillis());
+        var api = new QueryApi(series, Optional.ofNullable(alerts), parameters, System.currentTimeMillis());
         try (RequestSlots.Slot slot = queries.take()) {
             Answer answer =
                     timeout.isEmpty() ? api.answer(route) : within(timeout.get(), slot, () -> api.answer(route));

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.telemetry.core.promql.PromQl;
+import network.mycelium.telemetry.provider.alert.PrometheusAlerts;
 import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryException;
@@ -45,12 +46,14 @@ final class QueryApi {
             ""));
 
     private final TimeSeries series;
+    private final Optional<PrometheusAlerts> alerts;
     private final Parameters parameters;
     private final long now;
     private final Set<String> warnings = new LinkedHashSet<>();
 
     /// For one request.
-    QueryApi(TimeSeries series, Parameters parameters, long now) {
+    QueryApi(TimeSeries series, Optional<PrometheusAlerts> alerts, Parameters parameters, long now) {
+        this.alerts = alerts;
         this.series = series;
         this.parameters = parameters;
         this.now = now;
@@ -79,11 +82,25 @@ final class QueryApi {
             case "series" ->
                 limited(find(Optional.empty()).stream().map(Labels::toMap).toList());
             case "labels" -> distinct(Labels.NAME, labels -> labels.toMap().keySet().stream());
+            case "alerts" -> alerts().alerts();
+            case "rules" -> rules();
             case "status/buildinfo" -> BUILD;
             case "metadata" -> nothing(Map.of(), "metric", "limit", "limit_per_metric");
             case "query_exemplars" -> nothing(List.of(), "query", "start", "end");
             default -> values(labelOf(route));
         };
+    }
+
+    private PrometheusAlerts alerts() {
+        return alerts.orElseThrow(() -> new Refusal(503, "The alerts are not available yet. Retry later."));
+    }
+
+    private Object rules() {
+        try {
+            return alerts().rules(parameters::all);
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(400, e.getMessage(), e);
+        }
     }
 
     /// Neither descriptions nor exemplars are stored, so every filter leaves none.

@@ -1,0 +1,74 @@
+package network.mycelium.telemetry.provider.alert;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.telemetry.series.Labels;
+import network.mycelium.telemetry.series.QueryScope;
+import network.mycelium.telemetry.series.Sample;
+import network.mycelium.telemetry.series.Series;
+import network.mycelium.telemetry.series.TimeSeries;
+/// Records the series about members and directives that the built-in rules read. Only their evaluator does so, because
+/// the number of series would otherwise grow with the square of the members. One call at a time.
+
+final class MemberSeries {
+    private static final String UP = "mycelium_member_up";
+    private static final String MAINTENANCE = "mycelium_member_maintenance";
+    private static final String DESIRED = "mycelium_directive_replicas_desired";
+    private static final String RUNNING = "mycelium_directive_replicas_running";
+
+    private final TimeSeries series;
+    /// Null until the series of the node's previous run are read.
+    private Set<Labels> written;
+
+    MemberSeries(TimeSeries series) {
+        this.series = series;
+    }
+
+    /// @param director empty outside a network
+    synchronized void record(Optional<Director> director, long time) {
+        if (written == null) {
+            String names = "{__name__=~\"%s\"}".formatted(String.join("|", UP, MAINTENANCE, DESIRED, RUNNING));
+            written = series.query(names, time, QueryScope.NODE).series().stream()
+                    .map(Series::labels)
+                    .collect(Collectors.toSet());
+        }
+        Map<Labels, Double> values = director.map(known -> read(known, time)).orElseGet(HashMap::new);
+        Set<Labels> present = Set.copyOf(values.keySet());
+        written.forEach(labels -> values.putIfAbsent(labels, Sample.STALE));
+        written = present;
+        series.record(values.entrySet().stream()
+                .map(value -> new Sample(value.getKey(), time, value.getValue()))
+                .toList());
+    }
+
+    private static Map<Labels, Double> read(Director director, long time) {
+        Map<Labels, Double> values = new HashMap<>();
+        Map<String, Integer> running = new HashMap<>();
+        for (Director.NodeReport node : director.nodes()) {
+            values.put(Labels.of(Labels.NAME, UP, Labels.NODE, node.name()), node.alive() ? 1.0 : 0);
+            values.put(
+                    Labels.of(Labels.NAME, MAINTENANCE, Labels.NODE, node.name()),
+                    NodeDrain.isInMaintenance(node, Instant.ofEpochMilli(time)) ? 1.0 : 0);
+            node.components().stream()
+                    .filter(one -> node.alive() && one.state().equals("ACTIVE"))
+                    .forEach(one -> running.merge(one.component(), one.replicas(), Integer::sum));
+        }
+        for (Directive directive : director.directives()) {
+            int desired = directive.count() == Directive.ALL
+                    ? director.placement(directive).size()
+                    : directive.count();
+            if (desired > 0) {
+                Labels labels = Labels.of("directive", directive.key());
+                values.put(labels.with(Labels.NAME, DESIRED), (double) desired);
+                values.put(labels.with(Labels.NAME, RUNNING), (double) running.getOrDefault(directive.key(), 0));
+            }
+        }
+        return values;
+    }
+}
