@@ -1,2 +1,2 @@
-/// The component `mail`.
+/// The component `mail`, which sends alerts by SMTP.
 package network.mycelium.telemetry.mail;

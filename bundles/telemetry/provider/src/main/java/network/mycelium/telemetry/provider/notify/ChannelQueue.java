@@ -74,21 +74,28 @@ final class ChannelQueue {
         Entry old = entries.get(given.groupKey());
         if (notification.alerts().isEmpty()) {
             context.completions.accept(() -> future.complete(null));
-        } else if (old == null && isFull()) {
+            return;
+        }
+        Notification merged = old == null ? notification : Notifications.merge(old.notification, notification);
+        if (!fits(merged)) {
             context.metrics.dropped.with(name, "full").add();
             fail(List.of(future), "The queue of the channel %s is full.".formatted(name));
-        } else {
-            List<CompletableFuture<Void>> futures = new ArrayList<>(old == null ? List.of() : old.futures);
-            futures.add(future);
-            Notification merged = old == null ? notification : Notifications.merge(old.notification, notification);
-            boolean durable = !repeated || merged.alerts().stream().anyMatch(alert -> !alert.firing());
-            put(merged, old == null ? now : old.queued, futures, durable);
+            return;
         }
+        List<CompletableFuture<Void>> futures = new ArrayList<>(old == null ? List.of() : old.futures);
+        futures.add(future);
+        boolean durable = !repeated || merged.alerts().stream().anyMatch(alert -> !alert.firing());
+        put(merged, old == null ? now : old.queued, futures, durable);
     }
 
-    private boolean isFull() {
-        return entries.size() >= MAX_GROUPS
-                || entries.values().stream().mapToLong(Entry::bytes).sum() >= MAX_BYTES;
+    /// An empty queue takes a notification of any size, because it could never be delivered otherwise.
+    private boolean fits(Notification notification) {
+        List<Entry> others = entries.values().stream()
+                .filter(entry -> !entry.notification.groupKey().equals(notification.groupKey()))
+                .toList();
+        long bytes = others.stream().mapToLong(Entry::bytes).sum()
+                + Notifications.encode(name, notification, 0).getSerializedSize();
+        return entries.isEmpty() || (others.size() < MAX_GROUPS && bytes <= MAX_BYTES);
     }
 
     private void put(Notification notification, long queued, List<CompletableFuture<Void>> futures, boolean durable) {
