@@ -91,7 +91,7 @@ public final class AccessFilter extends HttpFilter {
             Replies.error(
                     response, HttpServletResponse.SC_FORBIDDEN, token.get().refusal("this request", least(request)));
         } else {
-            chain.doFilter(new Caller(request, token.get()), response);
+            chain.doFilter(new Caller(request, token.get(), tokens), response);
         }
     }
 

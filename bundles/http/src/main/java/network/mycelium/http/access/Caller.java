@@ -8,12 +8,15 @@ import network.mycelium.node.command.UsageException;
 
 /// A request of somebody who showed a token. A servlet of any bundle asks in the terms of its own api:
 /// `getRemoteUser` is the token's name, and `isUserInRole("standard")` whether it has that access or more.
+/// A token that was revoked or has expired since has no role, so a long response can end with it.
 public final class Caller extends HttpServletRequestWrapper {
     private final Token token;
+    private final Tokens tokens;
 
-    Caller(HttpServletRequest request, Token token) {
+    Caller(HttpServletRequest request, Token token, Tokens tokens) {
         super(request);
         this.token = token;
+        this.tokens = tokens;
         request.setAttribute(Caller.class.getName(), token);
     }
 
@@ -40,7 +43,7 @@ public final class Caller extends HttpServletRequestWrapper {
     @Override
     public boolean isUserInRole(String role) {
         try {
-            return token.allows(Access.parse(role));
+            return token.allows(Access.parse(role)) && tokens.holds(token);
         } catch (UsageException e) {
             return false;
         }
