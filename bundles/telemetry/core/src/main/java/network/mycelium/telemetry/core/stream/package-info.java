@@ -1,0 +1,2 @@
+/// Flow control, encodings and input of streams.
+package network.mycelium.telemetry.core.stream;
