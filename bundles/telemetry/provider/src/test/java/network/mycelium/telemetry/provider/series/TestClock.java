@@ -5,7 +5,7 @@ import java.time.InstantSource;
 
 /// A clock that the test sets.
 final class TestClock implements InstantSource {
-    volatile long millis = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+    long millis = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
 
     @Override
     public Instant instant() {
