@@ -45,7 +45,8 @@ public interface Capsules {
     /// @throws CapsuleException NOT_FOUND, or INVALID if the text is malformed or matches several capsules
     Cid resolve(String text) throws CapsuleException;
 
-    /// Makes all stored capsules durable. Concurrent callers share one disk sync.
+    /// Makes all stored capsules durable. Concurrent callers share one disk sync. Other members then download the
+    /// versions that this node has signed, without waiting for their next periodic sync.
     ///
     /// @throws CapsuleException STORAGE
     void sync() throws CapsuleException;

@@ -71,7 +71,7 @@ final class CapsuleNode implements AutoCloseable, MetricSource, HealthCheck {
         store = new CapsuleStore(blocks, () -> flusher.wakeAfter(FLUSH_DELAY));
         var protocol = new CapsuleProtocol(host, store, signers);
         capsules = new CapsuleService(
-                store, envelopes, signers, protocol, this::reachable, InstantSource.system(), metrics);
+                store, envelopes, signers, protocol, this::reachable, this::announce, InstantSource.system(), metrics);
         lineage = new StoredLineage(store, signers::network);
         sync = new CapsuleSync(store, protocol, capsules, this::reachable, settings);
         server = protocol.server(sync::announced);
@@ -85,6 +85,10 @@ final class CapsuleNode implements AutoCloseable, MetricSource, HealthCheck {
     void start() {
         flusher.start();
         sync.start();
+    }
+
+    private void announce() {
+        sync.announce();
     }
 
     /// The live members that may exchange capsules. Each node has its own stable order, which spreads the requests.

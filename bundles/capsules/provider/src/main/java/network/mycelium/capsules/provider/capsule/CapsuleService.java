@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,6 +23,7 @@ import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.CapsuleException.Reason;
 import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.ResultBody;
+import network.mycelium.capsules.VersionBody;
 import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.lineage.CapsuleLinks;
 import network.mycelium.capsules.core.lineage.Traversal;
@@ -45,6 +47,7 @@ final class CapsuleService implements Capsules {
     private final Signers signers;
     private final CapsuleProtocol protocol;
     private final Supplier<List<PeerId>> reachable;
+    private final Runnable announcer;
     private final InstantSource clock;
     private final Labelled<Counter> stored;
     private final Labelled<Counter> refused;
@@ -53,12 +56,17 @@ final class CapsuleService implements Capsules {
     /// The ids whose signatures were checked last. Guarded by itself.
     private final LinkedHashSet<Cid> checked = new LinkedHashSet<>();
 
+    /// Whether a version was signed since the last [#sync].
+    private final AtomicBoolean unannounced = new AtomicBoolean();
+
+    /// @param announcer asks other members to sync from this node
     CapsuleService(
             CapsuleStore store,
             Envelopes envelopes,
             Signers signers,
             CapsuleProtocol protocol,
             Supplier<List<PeerId>> reachable,
+            Runnable announcer,
             InstantSource clock,
             Metrics metrics) {
         this.store = store;
@@ -66,6 +74,7 @@ final class CapsuleService implements Capsules {
         this.signers = signers;
         this.protocol = protocol;
         this.reachable = reachable;
+        this.announcer = announcer;
         this.clock = clock;
         stored = metrics.counter("mycelium_capsules_added_total", "Capsules that were stored, by origin.", "origin");
         refused = metrics.counter("mycelium_capsules_refused_total", "Capsules of others that were refused.", "reason");
@@ -100,6 +109,9 @@ final class CapsuleService implements Capsules {
             throw new CapsuleException(Reason.INVALID, "Invalid capsule: " + e.getMessage() + ".", e);
         }
         put(capsule, isResult, "signed");
+        if (body instanceof VersionBody) {
+            unannounced.set(true);
+        }
         return capsule;
     }
 
@@ -250,6 +262,9 @@ final class CapsuleService implements Capsules {
             store.flush();
         } catch (StorageException e) {
             throw new CapsuleException(Reason.STORAGE, "The capsules were not written: " + e.getMessage(), e);
+        }
+        if (unannounced.getAndSet(false)) {
+            announcer.run();
         }
     }
 

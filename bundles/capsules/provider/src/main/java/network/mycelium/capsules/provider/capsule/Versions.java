@@ -162,6 +162,5 @@ final class Versions {
     /// Also follows a command that changed nothing, because the head may be one that a full disk kept in memory.
     private void publish() throws CapsuleException {
         node.capsules.sync();
-        node.sync.announce();
     }
 }
