@@ -1,2 +1,2 @@
-/// The component `models`.
+/// The component `models`: its services and commands.
 package network.mycelium.telemetry.models;

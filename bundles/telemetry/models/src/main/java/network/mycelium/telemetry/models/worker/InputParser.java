@@ -164,7 +164,8 @@ final class InputParser {
             try {
                 type.put(digits, numbers);
             } catch (ArithmeticException _) {
-                throw invalid(start, "%s does not fit the type %s of \"%s\"".formatted(token, type.text(), spec.name()));
+                throw invalid(
+                        start, "%s does not fit the type %s of \"%s\"".formatted(token, type.text(), spec.name()));
             }
         }
 

@@ -90,8 +90,8 @@ final class OnnxSession {
     }
 
     private static InvalidDataException unsupported(String subject, String type) {
-        return new InvalidDataException("%s has the unsupported type %s. Export the model with float32 or int64."
-                .formatted(subject, type));
+        return new InvalidDataException(
+                "%s has the unsupported type %s. Export the model with float32 or int64.".formatted(subject, type));
     }
 
     /// @return the outputs as JSON; empty if they have more than `limit` bytes

@@ -1,0 +1,2 @@
+/// The versions and aliases of models, stored as capsules.
+package network.mycelium.telemetry.models.registry;
