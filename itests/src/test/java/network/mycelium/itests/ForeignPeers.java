@@ -147,6 +147,11 @@ final class ForeignPeers {
         return python("pycose", "capsules");
     }
 
+    /// A directory in which Python finds scikit-learn and skl2onnx.
+    static Path sklearn() throws IOException, InterruptedException {
+        return python("sklearn", "sklearn");
+    }
+
     /// Installs kubo-rpc-client in `itests/peers/rpc-clients`.
     static void kuboRpcClient() throws IOException, InterruptedException {
         install("rpc-clients");

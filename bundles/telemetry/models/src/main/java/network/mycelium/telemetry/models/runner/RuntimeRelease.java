@@ -10,7 +10,7 @@ public record RuntimeRelease(String version, String sha256, Cid content) {
     public static final RuntimeRelease PINNED = new RuntimeRelease(
             "1.29.0",
             "5933bbc0c6c4d89afc04bf7c11011de23a947509c1352e5bf5936e62a84e4d10",
-            Cid.parse("bafybeidggahn2wipuekeqctqaxhawsk3n52gfrklad3drpensr65vlpl2a"));
+            Cid.parse("bafybeicevl4fbkx5iwe6cpw6j735yptvg7ogowts7hytlkhn7dcqv43pya"));
 
     String coordinates() {
         return "com.microsoft.onnxruntime:onnxruntime:" + version;

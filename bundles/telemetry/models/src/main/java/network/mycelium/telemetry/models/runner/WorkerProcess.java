@@ -24,6 +24,7 @@ final class WorkerProcess extends ChildJvm {
             "--enable-native-access=ALL-UNNAMED",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:TieredStopAtLevel=1",
+            "-XX:-ShrinkHeapInSteps",
             "-Xms16m",
             "-Xmn8m");
 

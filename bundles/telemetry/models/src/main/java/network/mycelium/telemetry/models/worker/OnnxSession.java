@@ -10,6 +10,8 @@ import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.SequenceInfo;
 import ai.onnxruntime.TensorInfo;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -123,7 +125,10 @@ final class OnnxSession {
             case FLOAT64 -> OnnxJavaType.DOUBLE;
             default -> OnnxJavaType.valueOf(tensor.type().name());
         };
-        return OnnxTensor.createTensor(environment, tensor.numbers(), shape, type);
+        // The runtime accepts bytes for every type only in a direct buffer.
+        ByteBuffer direct =
+                ByteBuffer.allocateDirect(tensor.numbers().remaining()).order(ByteOrder.nativeOrder());
+        return OnnxTensor.createTensor(environment, direct.put(tensor.numbers()).flip(), shape, type);
     }
 
     /// The runtime's message, without its error code and the paths of its source files.

@@ -48,6 +48,8 @@ public final class WorkerMain {
         Optional<OnnxSession> session = load(Path.of(in.readUTF()), threads);
         while (session.isPresent()) {
             run(session.get(), Path.of(in.readUTF()), in.readLong());
+            // Otherwise the garbage of this run would count against the memory limit of the next.
+            System.gc();
         }
     }
 
