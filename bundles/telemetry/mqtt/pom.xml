@@ -10,12 +10,12 @@
   <description>Reads sensors from MQTT brokers. A component.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.api</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
+    <!-- Embedded. -->
+    <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,0 +1,2 @@
+/// The sensors of a node: their drivers, storage and commands.
+package network.mycelium.telemetry.provider.sensor;
