@@ -78,7 +78,7 @@ public final class BuiltInRules {
         String expression = String.join(
                 "\n  or ",
                 "(\n  0 * (%1$s < 0.01 * node_filesystem_size_bytes and %1$s < 2^30)".formatted(DISK),
-                trend(2 * step, 600),
+                trend(2 * step, 300),
                 trend(2 * step, 12 * 3600) + " and %s < 2^30".formatted(DISK),
                 trend(300, 4 * 3600),
                 trend(1200, 24 * 3600),
@@ -99,19 +99,23 @@ public final class BuiltInRules {
         return expression.toString();
     }
 
+    /// A program that starts looks like a leak for a while. So a short trend counts only just before the end.
     private static Object memory(long step) {
         String expression = """
                 %1$s / node_memory_MemTotal_bytes and (
                   %1$s < 0.05 * node_memory_MemTotal_bytes
                   or rate(node_pressure_memory_stalled_seconds_total[%2$ds]) > 0.2
-                  or %1$s < 0.25 * node_memory_MemTotal_bytes
-                    and predict_linear(%1$s[%2$ds], 300) < 0
-                    and predict_linear(%1$s[%3$ds], 300) < 0
+                  or %1$s < 0.25 * node_memory_MemTotal_bytes and (
+                    predict_linear(%1$s[%2$ds], 120) < 0
+                      and predict_linear(%1$s[%3$ds], 120) < 0
+                    or predict_linear(%1$s[10m], 3600) < 0
+                      and predict_linear(%1$s[10m] offset 10m, 3600) < 0
+                  )
                 )""".formatted("node_memory_MemAvailable_bytes", 12 * step, 3 * step);
         return alert(
                 "MemoryPressure",
                 expression,
-                new Timing(3 * step + "s", "2m"),
+                new Timing(2 * step + "s", "2m"),
                 Severity.WARNING,
                 "{{ $value | humanizePercentage }} of the memory is available",
                 "{{ $labels.node }} is running out of memory.");
@@ -121,8 +125,8 @@ public final class BuiltInRules {
         String expression = """
                 %1$s > %2$s - 5
                 or %1$s > %2$s - 15
-                  and predict_linear(%1$s[%3$ds], 180) > %2$s
-                  and predict_linear(%1$s[%4$ds], 180) > %2$s
+                  and predict_linear(%1$s[%3$ds], 120) > %2$s
+                  and predict_linear(%1$s[%4$ds], 120) > %2$s
                 or node_thermal_zone_temp > 95 unless on (instance) %1$s""".formatted(
                         "node_hwmon_temp_celsius",
                         "(node_hwmon_temp_crit_celsius > 0 or 0 * node_hwmon_temp_celsius + 100)",
@@ -131,7 +135,7 @@ public final class BuiltInRules {
         return alert(
                 "Overheating",
                 expression,
-                new Timing(2 * step + "s", "2m"),
+                new Timing(step + "s", "2m"),
                 Severity.WARNING,
                 "{{ $value | printf \"%.0f\" }} °C ({{ $labels.chip }}{{ $labels.type }})",
                 "{{ $labels.node }} is near its critical temperature.");

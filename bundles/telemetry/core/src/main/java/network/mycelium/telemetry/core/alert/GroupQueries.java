@@ -2,18 +2,13 @@ package network.mycelium.telemetry.core.alert;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import network.mycelium.telemetry.alert.Alert;
-import network.mycelium.telemetry.core.promql.PromQl;
 import network.mycelium.telemetry.core.wire.AlertEntry;
-import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryResult;
@@ -78,12 +73,12 @@ final class GroupQueries {
                 }
             });
         }
-        Set<Labels> unmatched = alerts.stream()
+        List<AlertEntry> unmatched = alerts.stream()
                 .filter(entry -> Entries.isFiring(entry) && entry.getRule().equals(rule.key()))
-                .map(Entries::labels)
-                .filter(labels -> !matches.containsKey(labels))
-                .collect(Collectors.toCollection(HashSet::new));
-        return new RuleResult(rule, "", matches, down, withoutSeries(group, rule, time, unmatched));
+                .filter(entry -> !matches.containsKey(Entries.labels(entry)))
+                .toList();
+        return new RuleResult(
+                rule, "", matches, down, new MissingSeries(series, scope(group), rule, time).of(unmatched));
     }
 
     private static Labels labels(Rule rule, Series found, String node) {
@@ -95,34 +90,6 @@ final class GroupQueries {
                         name, rule.recording() ? template.text() : template.expand(found.labels(), found.value(0))));
         labels.put(rule.recording() ? Labels.NAME : Alert.NAME, rule.name());
         return Labels.of(labels);
-    }
-
-    /// Removes the alerts for which a selector of the rule still has a series. Those have really ended.
-    private Set<Labels> withoutSeries(RuleGroup group, Rule rule, long time, Set<Labels> alerts) {
-        if (alerts.isEmpty()) {
-            return alerts;
-        }
-        Set<List<LabelMatcher>> selectors = new LinkedHashSet<>(PromQl.selectors(rule.expression()));
-        for (List<LabelMatcher> selector : selectors) {
-            if (!alerts.isEmpty()) {
-                List<Series> present = series.query(Selectors.text(selector), time, scope(group))
-                        .series();
-                alerts.removeIf(alert -> present.stream().anyMatch(one -> agree(rule, alert, one.labels())));
-            }
-        }
-        return selectors.isEmpty() ? Set.of() : alerts;
-    }
-
-    private static boolean agree(Rule rule, Labels alert, Labels series) {
-        for (int i = 0; i < alert.size(); i++) {
-            String name = alert.name(i);
-            String value = series.get(name);
-            boolean fromRule = name.equals(Alert.NAME) || rule.labels().containsKey(name);
-            if (!fromRule && !value.isEmpty() && !value.equals(alert.value(i))) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /// @return why samples were refused; empty if none was

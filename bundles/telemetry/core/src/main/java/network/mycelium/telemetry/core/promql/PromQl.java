@@ -2,8 +2,10 @@ package network.mycelium.telemetry.core.promql;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;
@@ -40,6 +42,20 @@ public final class PromQl {
             found.add(selector.matchers());
         }
         expr.children().forEach(child -> collect(child, found));
+    }
+
+    /// The shortest range over which an expression reads each selector, in milliseconds. It omits instant selectors.
+    public static Map<List<LabelMatcher>, Long> ranges(String expression) {
+        Map<List<LabelMatcher>, Long> found = new HashMap<>();
+        collectRanges(Parser.parse(expression), found);
+        return found;
+    }
+
+    private static void collectRanges(Expr expr, Map<List<LabelMatcher>, Long> found) {
+        if (expr instanceof Expr.RangeSelector ranged) {
+            found.merge(ranged.selector().matchers(), ranged.range(), Math::min);
+        }
+        expr.children().forEach(child -> collectRanges(child, found));
     }
 
     /// The milliseconds of a duration such as `1h30m`, or of a number of seconds. It is never negative.

@@ -81,9 +81,12 @@ final class AlertExchange implements AutoCloseable {
 
     private AlertMessage respond(PeerId peer, AlertMessage request) {
         receive(peer, request);
-        return AlertMessage.newBuilder()
-                .addAllRecords(request.getSync() ? records.missing(request.getKnownList()) : List.of())
-                .build();
+        return request.getSync()
+                ? AlertMessage.newBuilder()
+                        .addAllRecords(records.missing(request.getKnownList()))
+                        .addAllKnown(records.heads())
+                        .build()
+                : AlertMessage.getDefaultInstance();
     }
 
     /// @return whether a record was new
@@ -137,9 +140,11 @@ final class AlertExchange implements AutoCloseable {
                         .setSync(true)
                         .addAllKnown(records.heads())
                         .build();
-                return receive(peer, rpc.call(host, peer, request))
-                        ? AntiEntropy.Result.UPDATED
-                        : AntiEntropy.Result.EQUAL;
+                AlertMessage response = rpc.call(host, peer, request);
+                boolean updated = receive(peer, response);
+                // The peer may have synced before this node saw it, and so has missed the pushes in between.
+                gossip.push(peer, records.missing(response.getKnownList()));
+                return updated ? AntiEntropy.Result.UPDATED : AntiEntropy.Result.EQUAL;
             });
             return true;
         } catch (IOException e) {

@@ -26,6 +26,7 @@ import network.mycelium.node.command.SecretNames;
 import network.mycelium.support.json.FieldException;
 import network.mycelium.support.json.Fields;
 import network.mycelium.telemetry.channel.Severity;
+import network.mycelium.telemetry.core.alert.Selectors;
 import network.mycelium.telemetry.core.tls.CertificateAuthorities;
 import network.mycelium.telemetry.core.wire.ChannelConfig;
 import network.mycelium.telemetry.core.wire.ChannelQuietHours;
@@ -164,7 +165,7 @@ final class ChannelFields {
         config.setSeverity(fields.choice("severity", Severity.INFO).text());
         List<String> match =
                 values.get("match") instanceof String ? List.of(fields.text("match", "")) : fields.texts("match", 16);
-        match.forEach(text -> parsed("match", text, Channel::matcher));
+        match.forEach(text -> parsed("match", text, Selectors::matcher));
         config.addAllMatch(match).setAfter(millis("after", Duration.ZERO, Duration.ZERO));
         if (config.getType().equals(ALERTMANAGER)) {
             // Any gap in the repeats would resolve the alerts there.
