@@ -107,6 +107,33 @@ class AlertChannelsIT {
     }
 
     @Test
+    void a_pending_notification_is_delivered_after_the_node_is_killed() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            node.send("component", "load", "telemetry").ok();
+            status = 503;
+            node.send("alert", "channel", "ops", "--webhook", url(), "--match", "team=ops")
+                    .ok();
+            Path rules = Files.writeString(
+                    temp.resolve("house.yml"),
+                    "groups: [{name: doors, rules: [{alert: DoorOpen, expr: vector(1), labels: {team: ops}}]}]");
+            node.send("alert", "rules", "add", rules.toString()).ok();
+            awaitChannel(node, "failing");
+            node.kill();
+
+            status = 200;
+            NodeProcess again = network.node("founder");
+            awaitActive(again, "telemetry");
+            awaitChannel(again, "ok");
+            await().untilAsserted(() ->
+                    assertThat(again.send("alert", "list").ok().out()).contains("DoorOpen"));
+            again.send("alert", "rules", "remove", "house").ok();
+            await().until(() -> accepted.getLast().get("status").equals("resolved"));
+            assertThat(accepted).extracting(payload -> payload.get("status")).containsExactly("firing", "resolved");
+        }
+    }
+
+    @Test
     void mail_is_loaded_for_a_delivery_and_leaves_nothing_behind() throws Exception {
         try (var network = new TestNetwork(temp);
                 var smtp = new SmtpServer("boss@example.org", "right-password")) {
