@@ -15,7 +15,7 @@ final class FieldCheck {
     private static final double STUCK_PROBABILITY = 1e-9;
     private static final int DRIFT_DEVIATIONS = 4;
     /// So many readings in a row begin or end a drift, so that a spike does neither.
-    private static final int DRIFT_RUN = 4;
+    private static final int DRIFT_RUN = 3;
 
     private final SensorFieldState.Builder state;
     /// The readings in a row that contradict the present verdict on drift; negative for those below the range.

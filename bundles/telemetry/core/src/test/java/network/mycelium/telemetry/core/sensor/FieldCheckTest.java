@@ -52,9 +52,9 @@ class FieldCheckTest {
             double slope = random.nextBoolean() ? 1 : -1;
             Signal signal = new Signal().healthy(1, _ -> 20 + random.nextGaussian());
             assertThat(signal.readingsUntil(signal.check::drifting, i -> 20 + slope * i + random.nextGaussian()))
-                    .isBetween(4, 10);
+                    .isBetween(3, 10);
             assertThat(signal.readingsUntil(() -> !signal.check.drifting(), _ -> 20 + random.nextGaussian()))
-                    .isBetween(4, 10);
+                    .isBetween(3, 10);
         });
     }
 
