@@ -86,8 +86,8 @@ class SensorsIT {
     }
 
     /// @param line the arguments of `sensor`, with spaces between them
-    private static NodeProcess.Answer sensor(NodeProcess node, String line, Object... values) throws IOException {
-        return node.send(("sensor " + line.formatted(values)).split(" "));
+    private static NodeProcess.Answer sensor(NodeProcess node, String line) throws IOException {
+        return node.send(("sensor " + line).split(" "));
     }
 
     private static void awaitSeries(NodeProcess node, String expression, int count) {
@@ -114,7 +114,7 @@ class SensorsIT {
             NodeProcess node = network.node("elm");
             node.send("component", "load", "telemetry").ok();
             assertThat(components(node)).doesNotContain("mqtt");
-            sensor(node, "add greenhouse --mqtt tcp://127.0.0.1:%d --topic beds/+ --expect 2s", port)
+            sensor(node, "add greenhouse --mqtt tcp://127.0.0.1:%d --topic beds/+ --expect 2s".formatted(port))
                     .ok();
             assertThat(components(node)).contains("sensor greenhouse");
             awaitSeries(node, "mycelium_sensor_silent{sensor='greenhouse',device='old'} == 1", 1);
@@ -133,6 +133,8 @@ class SensorsIT {
             TestNetwork.awaitActive(again, "telemetry");
             publishUntilStored(again, 23);
             awaitSeries(again, "mycelium_sensor_silent{device='bed-1'} == 1", 1);
+            await().untilAsserted(() ->
+                    assertThat(again.send("alert", "list").out()).containsPattern("SensorSilent .*greenhouse bed-1"));
             sensor(again, "set greenhouse --status maintenance").ok();
             awaitSeries(again, "max(mycelium_sensor_silent) == 0", 1);
 
@@ -185,17 +187,18 @@ class SensorsIT {
             for (NodeProcess node : all) {
                 node.send("component", "load", "telemetry").ok();
             }
-            String add = "add greenhouse --mqtt tcp://127.0.0.1:%d --topic beds/+ --user node --secret broker";
-            assertThat(sensor(founder, add, port).err()).contains("`sensor secret`");
+            String add = "add greenhouse --mqtt tcp://127.0.0.1:%d --topic beds/+ --user node --secret broker"
+                    .formatted(port);
+            assertThat(sensor(founder, add).err()).contains("`sensor secret`");
             Path file = Files.writeString(temp.resolve("password"), "wrong\n");
-            sensor(founder, "secret broker --file %s", file).ok();
-            sensor(founder, add, port).ok();
+            sensor(founder, "secret broker --file " + file).ok();
+            sensor(founder, add).ok();
             awaitListed(founder, "error .*refused the login");
-            sensor(founder, "secret broker --file %s", Files.writeString(file, PASSWORD + "\r\n"))
+            sensor(founder, "secret broker --file " + Files.writeString(file, PASSWORD + "\r\n"))
                     .ok();
             publishUntilStored(founder, 21);
 
-            await().until(() -> sensor(member, add, port).exit() == 0);
+            await().until(() -> sensor(member, add).exit() == 0);
             publishUntilStored(member, 22);
             awaitListed(founder, "greenhouse +node1 +active +mqtt +1 ");
             publish("bed-1", "-m", HOSTILE);
