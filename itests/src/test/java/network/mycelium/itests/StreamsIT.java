@@ -208,6 +208,40 @@ class StreamsIT {
     }
 
     @Test
+    void the_readers_of_a_token_are_limited() throws Exception {
+        post("crowded", new byte[1]);
+        String token = token("crowd", "read-only");
+        List<Client> clients = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                clients.add(curl(token, "crowded"));
+                clients.getLast().awaitText("data: ");
+            }
+            assertThat(request(token, "crowded")).contains("8 per token").endsWith(" 429");
+        } finally {
+            clients.forEach(Client::close);
+        }
+    }
+
+    @Test
+    void unloading_ends_local_readers_and_remote_ones_wait() throws Exception {
+        founder.send("network", "on", "node1", "stream", "publish", "news", "one")
+                .ok();
+        try (Client local = command(member, "stream", "follow", "news");
+                Client remote = command(founder, "stream", "follow", "news", "--node", "node1", "--limit", "2")) {
+            local.awaitText("1  one");
+            remote.awaitText("1  one");
+            member.send("component", "unload", "telemetry").ok();
+            local.finish();
+            assertThat(local.process.exitValue()).isNotZero();
+            remote.awaitText("Retrying from offset 2.");
+            member.send("component", "load", "telemetry").ok();
+            member.send("stream", "publish", "news", "two").ok();
+            assertThat(remote.finish()).endsWith("2  two\n");
+        }
+    }
+
+    @Test
     void acknowledged_messages_survive_sigkill_and_a_reader_resumes_by_itself() throws Exception {
         member.send("stream", "set", "orders").ok();
         Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
