@@ -121,6 +121,8 @@ class SensorsIT {
             publish("bed-1", "-m", "{\"temperature\":21.4,\"ENERGY\":{\"Power\":42}}");
             awaitSeries(node, "sensor_energy_power{sensor='greenhouse',device='bed-1'} == 42", 1);
             awaitSeries(node, "sensor_temperature", 1);
+            publish("a\"},b=\\", "-m", "ON");
+            awaitSeries(node, "sensor_value and on(device) mycelium_sensor_stuck", 1);
             refusesBadPayloads(node);
 
             stopBroker();

@@ -12,7 +12,8 @@ record BrokerAddress(String host, int port, boolean tls) {
     private static final Pattern URL = Pattern.compile(
             "(?:(tcp|mqtt|tls|ssl|mqtts)://)?(?:\\[([0-9a-f:.]{2,45})]|([a-z0-9._-]{1,253}))(?::(\\d{1,5}))?/?");
 
-    /// @throws IllegalArgumentException if the URL is invalid; the message does not repeat it, as it may have a password
+    /// @throws IllegalArgumentException if the URL is invalid; the message does not repeat it, as it may have a
+    /// password
     static BrokerAddress parse(String url) {
         if (url.contains("@")) {
             throw new IllegalArgumentException(
@@ -21,9 +22,8 @@ record BrokerAddress(String host, int port, boolean tls) {
         Matcher parts = URL.matcher(url.strip().toLowerCase(Locale.ROOT));
         if (parts.matches()) {
             String scheme = parts.group(1);
-            boolean tls = scheme == null
-                    ? "8883".equals(parts.group(4))
-                    : !scheme.equals("tcp") && !scheme.equals("mqtt");
+            boolean tls =
+                    scheme == null ? "8883".equals(parts.group(4)) : !scheme.equals("tcp") && !scheme.equals("mqtt");
             int usual = tls ? 8883 : 1883;
             int port = parts.group(4) == null ? usual : Integer.parseInt(parts.group(4));
             if (port > 0 && port <= 65_535) {

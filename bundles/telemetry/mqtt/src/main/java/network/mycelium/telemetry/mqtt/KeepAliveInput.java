@@ -38,8 +38,8 @@ final class KeepAliveInput extends InputStream {
                 socket.getOutputStream().write(Packets.ping());
                 pinged = System.nanoTime();
             }
-            socket.setSoTimeout(
-                    (int) Math.max(1, period.minusNanos(System.nanoTime() - pinged).toMillis()));
+            socket.setSoTimeout((int)
+                    Math.max(1, period.minusNanos(System.nanoTime() - pinged).toMillis()));
             try {
                 return socket.getInputStream().read(buffer, offset, length);
             } catch (SocketTimeoutException e) {

@@ -51,7 +51,8 @@ final class Subscription {
 
     private void logIn(SensorSource source, Duration pingPeriod) throws IOException {
         // Every broker accepts 23 letters and digits. A broker disconnects a client whose ID another one uses.
-        String id = "mycelium" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 15);
+        String id = "mycelium"
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 15);
         int keepAlive = (int) Math.max(1, pingPeriod.multipliedBy(2).toSeconds());
         socket.getOutputStream().write(Packets.connect(id, keepAlive, source.setting("user"), source.secret()));
         var in = new DataInputStream(socket.getInputStream());

@@ -16,7 +16,9 @@ final class TopicFilter {
     /// @throws IllegalArgumentException if the filter is invalid
     TopicFilter(String text) {
         this.text = text;
-        if (text.isEmpty() || text.getBytes(UTF_8).length > MAX_BYTES || text.chars().anyMatch(Character::isISOControl)) {
+        if (text.isEmpty()
+                || text.getBytes(UTF_8).length > MAX_BYTES
+                || text.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
                     "Invalid --topic: expected 1 to %d bytes without control characters.".formatted(MAX_BYTES));
         }

@@ -66,13 +66,15 @@ class MosquittoTest {
                 allow_anonymous true
                 listener %d 127.0.0.1
                 %s
-                """.formatted(System.getProperty("user.name"), port, guardedPort, String.join("\n", guarded)));
+                """.formatted(
+                        System.getProperty("user.name"), port, guardedPort, String.join("\n", guarded)));
         broker = new ProcessBuilder(MOSQUITTO.toString(), "-c", "conf")
                 .directory(temp.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(temp.resolve("log").toFile())
                 .start();
-        await().atMost(RunningDriver.TIMEOUT).untilAsserted(() -> assertThat(log()).contains(" running"));
+        await().atMost(RunningDriver.TIMEOUT)
+                .untilAsserted(() -> assertThat(log()).contains(" running"));
     }
 
     private String log() throws IOException {
@@ -162,7 +164,8 @@ class MosquittoTest {
         run("mosquitto_passwd -U passwords");
         start("password_file passwords");
         String url = "mqtt://127.0.0.1:" + guardedPort;
-        assertThat(subscribe(url, Optional.of("hunter2"), Map.of("user", "node")).next())
+        assertThat(subscribe(url, Optional.of("hunter2"), Map.of("user", "node"))
+                        .next())
                 .endsWith("the broker refused the login; check --user and --secret")
                 .doesNotContain("hunter2");
         assertThat(subscribe(url, Optional.empty(), Map.of()).next()).contains("refused the login");
@@ -171,7 +174,8 @@ class MosquittoTest {
     }
 
     private Map<String, String> certificate(String name, String subject) throws Exception {
-        run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=%1$s -keyout %1$s.key -out %1$s.pem"
+        run(
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=%1$s -keyout %1$s.key -out %1$s.pem"
                         .formatted(name),
                 "-addext",
                 "subjectAltName=" + subject);

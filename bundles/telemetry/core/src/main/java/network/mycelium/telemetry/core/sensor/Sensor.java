@@ -42,10 +42,7 @@ public final class Sensor implements SensorListener {
     /// @param wall milliseconds since 1970, for samples
     /// @param monotonic milliseconds, for silence and learning, which a jump of the clock must not affect
     public record Context(
-            LongSupplier wall,
-            LongSupplier monotonic,
-            Function<List<Sample>, AppendResult> store,
-            SeriesQuota quota) {}
+            LongSupplier wall, LongSupplier monotonic, Function<List<Sample>, AppendResult> store, SeriesQuota quota) {}
 
     private final Context context;
     private final SortedMap<String, Device> devices = new TreeMap<>();
@@ -154,6 +151,9 @@ public final class Sensor implements SensorListener {
             throw new IllegalArgumentException(
                     "the device's name is longer than %d characters".formatted(MAX_DEVICE_NAME));
         }
+        if (name.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("the device's name has a control character");
+        }
         Device known = devices.get(name);
         Device device = known == null ? new Device(SensorDeviceState.getDefaultInstance(), now()) : known;
         List<String> added = values.keySet().stream()
@@ -226,7 +226,8 @@ public final class Sensor implements SensorListener {
         changed = true;
         // Just before now, so that a reading of this millisecond is not late.
         long time = Math.max(context.wall().getAsLong() - 1, device.readAt + 1);
-        context.store()
+        // If the store refuses the markers, queries drop the series five minutes later.
+        var _ = context.store()
                 .apply(device.fields.keySet().stream()
                         .map(field -> new Sample(labels(name, field), time, Sample.STALE))
                         .toList());

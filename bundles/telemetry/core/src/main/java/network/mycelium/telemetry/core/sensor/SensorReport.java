@@ -85,8 +85,8 @@ public record SensorReport(
         if (!failure.isEmpty()) {
             return failure;
         }
-        boolean idle = config.getStatus() == SENSOR_STATUS_ACTIVE
-                && devices.stream().noneMatch(DeviceReport::delivers);
+        boolean idle =
+                config.getStatus() == SENSOR_STATUS_ACTIVE && devices.stream().noneMatch(DeviceReport::delivers);
         if (idle && refusing()) {
             return "the last payload was refused";
         }

@@ -261,7 +261,9 @@ class SensorTest {
                 pass(1 + random.nextLong(EXPECT / 3));
                 act(random, since);
                 boolean active = sensor.config().getStatus() == SENSOR_STATUS_ACTIVE;
-                for (DeviceReport device : since.isEmpty() ? List.<DeviceReport>of() : sensor.report().devices()) {
+                for (DeviceReport device : since.isEmpty()
+                        ? List.<DeviceReport>of()
+                        : sensor.report().devices()) {
                     assertThat(device.silent()).isEqualTo(active && monotonic - since.get(device.name()) > EXPECT);
                 }
             }

@@ -96,12 +96,11 @@ final class FileDriver implements SensorDriver {
     }
 
     private static IOException explained(Path path, IOException failure) {
-        String reason =
-                switch (failure) {
-                    case NoSuchFileException _ -> "it does not exist";
-                    case AccessDeniedException _ -> "the node's user has no permission";
-                    default -> failure.getMessage();
-                };
+        String reason = switch (failure) {
+            case NoSuchFileException _ -> "it does not exist";
+            case AccessDeniedException _ -> "the node's user has no permission";
+            default -> failure.getMessage();
+        };
         return new IOException("Cannot read %s: %s.".formatted(path, reason), failure);
     }
 }

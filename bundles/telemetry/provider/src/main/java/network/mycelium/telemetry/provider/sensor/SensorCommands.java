@@ -40,7 +40,8 @@ public final class SensorCommands implements CommandGroup {
     private final Members members;
 
     @Activate
-    public SensorCommands(@Reference SensorComponent sensors, @Reference TimeSeries series, @Reference Members members) {
+    public SensorCommands(
+            @Reference SensorComponent sensors, @Reference TimeSeries series, @Reference Members members) {
         this.sensors = sensors;
         this.series = series;
         this.members = members;
@@ -117,7 +118,8 @@ public final class SensorCommands implements CommandGroup {
         SensorConfig.Builder next = SensorOptions.change(old, a, sensors.drivers.files).toBuilder();
         checkSecret(a);
         if (a.has("--status")) {
-            next.setStatus(SensorStatus.valueOf("SENSOR_STATUS_" + a.text("--status").toUpperCase(Locale.ROOT)));
+            next.setStatus(
+                    SensorStatus.valueOf("SENSOR_STATUS_" + a.text("--status").toUpperCase(Locale.ROOT)));
         }
         return shown(sensors.registry.change(old, next.build(), a.all("--forget"), a.has("--relearn")));
     }

@@ -50,7 +50,10 @@ final class SensorOptions {
                         "Simulate a thermometer; a fault begins after 40 readings")
                 .option("--driver TYPE", "Use the SensorDriver of another bundle")
                 .option("--setting KEY=VALUE...", ValueType.KEY_VALUE, "A setting for that driver")
-                .option("--interval DURATION", duration.between("100ms", "1d"), "Time between two polls; by default 10s")
+                .option(
+                        "--interval DURATION",
+                        duration.between("100ms", "1d"),
+                        "Time between two polls; by default 10s")
                 .option(
                         "--expect DURATION",
                         duration.between("1s", "365d").or("default"),
@@ -66,7 +69,8 @@ final class SensorOptions {
 
     static String name(String what, String text) {
         if (!NAME.matcher(text).matches()) {
-            throw new UsageException("Invalid %s: expected up to 63 letters, digits, '.', '_' and '-'.".formatted(what));
+            throw new UsageException(
+                    "Invalid %s: expected up to 63 letters, digits, '.', '_' and '-'.".formatted(what));
         }
         return text;
     }
@@ -193,7 +197,8 @@ final class SensorOptions {
                     a.is("--expect", "default") ? 0 : a.duration("--expect").toMillis());
         }
         if (config.getExpectMillis() > 0 && config.getExpectMillis() <= config.getIntervalMillis()) {
-            throw new UsageException("The sensor would be silent between two polls. Raise --expect, or lower --interval.");
+            throw new UsageException(
+                    "The sensor would be silent between two polls. Raise --expect, or lower --interval.");
         }
         if (a.has("--field")) {
             config.setField(field(a.text("--field")));

@@ -47,8 +47,8 @@ final class SensorRegistry {
     private final SavedValue states;
     private final Map<String, Sensor> sensors = new ConcurrentSkipListMap<>();
     private final Map<String, SensorReader> readers = new ConcurrentHashMap<>();
-    private final ControlLoop saver =
-            ControlLoop.every("telemetry-sensors", SAVE_PERIOD, this::saveChanges).delayed();
+    private final ControlLoop saver = ControlLoop.every("telemetry-sensors", SAVE_PERIOD, this::saveChanges)
+            .delayed();
     private volatile String saveFailure = "";
     private boolean saverStarted;
     private boolean closed;

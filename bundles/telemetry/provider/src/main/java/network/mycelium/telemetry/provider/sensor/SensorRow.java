@@ -30,14 +30,13 @@ record SensorRow(
         String detail) {
     static SensorRow of(SensorReport report, String node) {
         SensorConfig config = report.config();
-        String source =
-                switch (config.getType()) {
-                    case SensorDrivers.MQTT ->
-                        config.getSettingsOrDefault("url", "") + " " + config.getSettingsOrDefault("topic", "");
-                    case Sensor.FILE -> config.getSettingsOrDefault(FileDriver.PATH, "");
-                    case SimulatedDriver.TYPE -> config.getSettingsOrDefault(SimulatedDriver.PATTERN, "");
-                    default -> "";
-                };
+        String source = switch (config.getType()) {
+            case SensorDrivers.MQTT ->
+                config.getSettingsOrDefault("url", "") + " " + config.getSettingsOrDefault("topic", "");
+            case Sensor.FILE -> config.getSettingsOrDefault(FileDriver.PATH, "");
+            case SimulatedDriver.TYPE -> config.getSettingsOrDefault(SimulatedDriver.PATTERN, "");
+            default -> "";
+        };
         return new SensorRow(
                 config.getName(),
                 node,

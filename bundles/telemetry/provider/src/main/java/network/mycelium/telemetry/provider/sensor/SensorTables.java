@@ -103,6 +103,8 @@ final class SensorTables {
     private static String join(String table, List<String> lines) {
         return lines.isEmpty()
                 ? table
-                : lines.stream().map(TerminalText::line).collect(Collectors.joining("\n", table.stripTrailing() + "\n\n", ""));
+                : lines.stream()
+                        .map(TerminalText::line)
+                        .collect(Collectors.joining("\n", table.stripTrailing() + "\n\n", ""));
     }
 }

@@ -42,12 +42,11 @@ final class SimulatedDriver implements SensorDriver {
         }
         long step = behaviour == Behaviour.STUCK ? count - faulty : count;
         double noise = NOISE * new SplittableRandom(((long) source.name().hashCode() << 32) + step).nextGaussian();
-        double offset =
-                switch (behaviour) {
-                    case CYCLE -> 3 * Math.sin(2 * Math.PI * count / CYCLE);
-                    case DRIFT -> 2 * NOISE * faulty;
-                    case STEADY, STUCK, SILENT -> 0;
-                };
+        double offset = switch (behaviour) {
+            case CYCLE -> 3 * Math.sin(2 * Math.PI * count / CYCLE);
+            case DRIFT -> 2 * NOISE * faulty;
+            case STEADY, STUCK, SILENT -> 0;
+        };
         String payload = String.format(Locale.ROOT, "{\"temperature\":%.3f}", 21 + offset + noise);
         listener.received("", payload.getBytes(US_ASCII));
     }

@@ -116,13 +116,15 @@ class SensorCommandsTest {
     void a_refused_payload_is_shown_as_text_with_its_reason() {
         node.ok(ADD);
         String payload = "\u001b[2J<b>=1+1\nnext line";
+        publish("\u202ebed 1");
         publish("\u001b[31m 1");
+        assertThat(node.ok("list")).contains("control character");
         publish("\u001b[31m " + payload);
         assertThat(node.ok("list") + node.ok("list greenhouse"))
                 .contains("greenhouse refused a payload of \\u001b[31m", "expected a number", "\\u001b[2J<b>=1+1")
-                .doesNotContain("\u001b", "\nnext line");
+                .doesNotContain("\u001b", "\u202e", "\nnext line");
         assertThat(node.row().getString("refused payload")).isEqualTo(payload);
-        assertThat(node.row().getInt("refused")).isEqualTo(1);
+        assertThat(node.row().getInt("refused")).isEqualTo(2);
         assertThat(new JSONArray(node.ok("list greenhouse --json"))
                         .getJSONObject(0)
                         .getJSONObject("values")
