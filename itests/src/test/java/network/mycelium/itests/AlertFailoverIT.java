@@ -119,8 +119,12 @@ class AlertFailoverIT {
         assumeTrue(Browser.program().isPresent(), "Chromium is missing");
         try (var network = new TestNetwork(temp).set("network.mycelium.telemetry", "interval.seconds = 1");
                 var browser = new Browser(temp.resolve("browser"))) {
-            NodeProcess founder = network.founder();
+            NodeProcess founder = network.node("founder");
             founder.send("component", "load", "telemetry").ok();
+            assertThat(founder.send("alert", "rules", "list").ok().out())
+                    .as("before the node is in a network")
+                    .contains("builtin");
+            network.init(founder);
             Path file = Files.writeString(
                     temp.resolve("house.yml"), RULES.formatted("doors").replace("door is", "<img src=x> is"));
             founder.send("alert", "rules", "add", file.toString()).ok();

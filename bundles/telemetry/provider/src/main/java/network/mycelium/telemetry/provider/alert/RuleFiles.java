@@ -24,7 +24,9 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// Stores each rule file as one statement. It exists while the node is in a network. Thread-safe.
-@Component(service = {RuleFiles.class, DesiredKind.class})
+@Component(
+        service = {RuleFiles.class, DesiredKind.class},
+        property = "mycelium.network=optional")
 public final class RuleFiles implements DesiredKind {
     static final String KIND = "alert-rules";
 

@@ -33,7 +33,9 @@ import org.osgi.service.component.annotations.Reference;
 
 /// Stores each channel as a statement, and its URL as a sealed one. It exists while the node is in a network.
 /// Thread-safe.
-@Component(service = {NetworkChannels.class, DesiredKind.class})
+@Component(
+        service = {NetworkChannels.class, DesiredKind.class},
+        property = "mycelium.network=optional")
 public final class NetworkChannels implements DesiredKind {
     static final String KIND = "alert-channel";
     /// A channel takes up to two of an operator's 256 statements.
