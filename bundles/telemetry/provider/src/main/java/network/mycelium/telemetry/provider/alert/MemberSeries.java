@@ -2,12 +2,14 @@ package network.mycelium.telemetry.provider.alert;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Ordinals;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryScope;
 import network.mycelium.telemetry.series.Sample;
@@ -49,26 +51,54 @@ final class MemberSeries {
 
     private static Map<Labels, Double> read(Director director, long time) {
         Map<Labels, Double> values = new HashMap<>();
-        Map<String, Integer> running = new HashMap<>();
-        for (Director.NodeReport node : director.nodes()) {
+        List<Director.NodeReport> nodes = director.nodes();
+        for (Director.NodeReport node : nodes) {
             values.put(Labels.of(Labels.NAME, UP, Labels.NODE, node.name()), node.alive() ? 1.0 : 0);
             values.put(
                     Labels.of(Labels.NAME, MAINTENANCE, Labels.NODE, node.name()),
                     NodeDrain.isInMaintenance(node, Instant.ofEpochMilli(time)) ? 1.0 : 0);
-            node.components().stream()
-                    .filter(one -> node.alive() && one.state().equals("ACTIVE"))
-                    .forEach(one -> running.merge(one.component(), one.replicas(), Integer::sum));
         }
+        List<Director.NodeReport> living =
+                nodes.stream().filter(Director.NodeReport::alive).toList();
         for (Directive directive : director.directives()) {
             int desired = directive.count() == Directive.ALL
-                    ? director.placement(directive).size()
+                    ? placed(director.replicas(directive), living)
                     : directive.count();
             if (desired > 0) {
                 Labels labels = Labels.of("directive", directive.key());
                 values.put(labels.with(Labels.NAME, DESIRED), (double) desired);
-                values.put(labels.with(Labels.NAME, RUNNING), (double) running.getOrDefault(directive.key(), 0));
+                values.put(
+                        labels.with(Labels.NAME, RUNNING),
+                        Ordinals.expand(directive).stream()
+                                .mapToDouble(part -> running(director, part, living))
+                                .sum());
             }
         }
         return values;
+    }
+
+    /// A member that is down has its own alert.
+    private static int placed(Map<String, Integer> replicas, List<Director.NodeReport> living) {
+        return living.stream()
+                .mapToInt(node -> replicas.getOrDefault(node.peer(), 0))
+                .sum();
+    }
+
+    private static int running(Director director, Directive directive, List<Director.NodeReport> living) {
+        String key = directive.key();
+        int count = 0;
+        for (Director.NodeReport node : living) {
+            List<Director.Running> reported = node.components().stream()
+                    .filter(one -> one.component().equals(key))
+                    .toList();
+            // A report that is full omits healthy replicas first.
+            count += reported.isEmpty() && node.leftOut() > 0
+                    ? director.replicas(directive).getOrDefault(node.peer(), 0)
+                    : reported.stream()
+                            .filter(one -> one.state().equals("ACTIVE"))
+                            .mapToInt(Director.Running::replicas)
+                            .sum();
+        }
+        return count;
     }
 }

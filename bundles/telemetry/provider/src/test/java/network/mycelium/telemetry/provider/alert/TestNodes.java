@@ -117,10 +117,6 @@ final class TestNodes implements AutoCloseable {
         NetworkIdentity identity = Fakes.of(
                 NetworkIdentity.class,
                 Map.of("member", arguments -> Optional.ofNullable(certified.get((PeerId) arguments.getFirst()))));
-        Notifier notifier = Fakes.of(Notifier.class, Map.of("channels", _ -> channels, "send", arguments -> {
-            sent.add((Notification) arguments.get(1));
-            return CompletableFuture.completedFuture(null);
-        }));
         Optional<Director> director = Optional.of(director(name));
         var node = new AlertNode(
                 new AlertNode.Services(
@@ -130,11 +126,26 @@ final class TestNodes implements AutoCloseable {
                         members(name, host.id()),
                         disk(stores),
                         series,
-                        notifier,
+                        notifier(),
                         () -> director),
                 new AlertNode.Scheduling(() -> Instant.ofEpochMilli(now), Runnable::run, () -> {}, () -> {}));
         running.put(name, new Running(node, host, stores));
         return node;
+    }
+
+    private Notifier notifier() {
+        return new Notifier() {
+            @Override
+            public List<ChannelPolicy> channels() {
+                return channels;
+            }
+
+            @Override
+            public CompletableFuture<Void> send(String channel, Notification notification) {
+                sent.add(notification);
+                return CompletableFuture.completedFuture(null);
+            }
+        };
     }
 
     private Stores disk(TestStores stores) {
