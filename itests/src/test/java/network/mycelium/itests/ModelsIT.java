@@ -9,6 +9,7 @@ import static network.mycelium.testkit.TestNetwork.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -250,6 +251,27 @@ class ModelsIT {
         node.send("component", "load", "models").ok();
         assertThat(out(node, "runtime", "install", runtime().toString())).contains("1.29.0 is installed");
         return node;
+    }
+
+    @Test
+    void the_dashboard_promotes_a_version_which_an_http_client_then_runs() throws Exception {
+        assumeTrue(Browser.program().isPresent(), "Chromium is missing");
+        NodeProcess node = offlineNode();
+        out(node, "add", "pump", onnx("Neg"));
+        out(node, "add", "pump", onnx("Abs"), "--message", "<b>Retrained</b>");
+        HttpAccess http = HttpAccess.open(node, "dashboard", "operator");
+        try (var browser = new Browser(temp.resolve("browser"))) {
+            browser.open(http.dashboard());
+            browser.awaitText("ONNX Runtime", "pump");
+            var page = new DashboardPage(browser);
+            page.follow("models", "pump");
+            browser.awaitText("<b>Retrained</b>", "x: float32[?,2]");
+            page.click("#model-versions tbody tr", "Promote");
+            page.confirm(Map.of(), "Promote", "Promote version 2 of pump");
+            awaitAlias(node, 2, 0);
+        }
+        JSONObject request = new JSONObject().put("words", List.of("pump")).put("options", Map.of("data", "[1,-2]"));
+        assertThat(http.post("/api/v1/model/run", request).body()).contains("\"outputs\":{\"y\":[[1");
     }
 
     @Test

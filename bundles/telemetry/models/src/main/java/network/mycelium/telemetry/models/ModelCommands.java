@@ -47,8 +47,8 @@ import network.mycelium.node.metrics.Metrics;
 import network.mycelium.telemetry.models.registry.ModelAlias;
 import network.mycelium.telemetry.models.registry.ModelRegistry;
 import network.mycelium.telemetry.models.registry.ModelVersion;
+import network.mycelium.telemetry.models.runner.LoadedModel;
 import network.mycelium.telemetry.models.runner.OnnxRunner;
-import network.mycelium.telemetry.models.runner.Signature;
 import network.mycelium.telemetry.models.runner.WorkerFiles;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -174,7 +174,7 @@ public final class ModelCommands implements CommandGroup, MetricSource {
                 .option(
                         "--memory SIZE",
                         ValueType.SIZE_MIB.between("16M", "1T"),
-                        "The memory limit. Default: 256 MiB, and four times the model's size")
+                        "The memory limit. Default: 256 MiB, and what loading the model took")
                 .option(
                         "--timeout DURATION",
                         ValueType.duration(ChronoUnit.SECONDS)
@@ -214,8 +214,9 @@ public final class ModelCommands implements CommandGroup, MetricSource {
                     throw new IOException("%s changed while it was read. Add it again.".formatted(file));
                 }
             }
-            Signature signature = runner.inspect(copy);
-            var details = new ModelVersion.Details(bytes, signature.inputs(), signature.outputs(), job, message);
+            LoadedModel loaded = runner.inspect(copy);
+            var details = new ModelVersion.Details(
+                    bytes, loaded.memoryMib(), loaded.inputs(), loaded.outputs(), job, message);
             try (InputStream in = Files.newInputStream(copy)) {
                 return describe(model, registry.add(model, content.add(in), details));
             }
@@ -299,7 +300,7 @@ public final class ModelCommands implements CommandGroup, MetricSource {
                 a.has("--input") ? String.valueOf(a.file("--input").getFileName()) : "input",
                 a.has("--memory")
                         ? a.size("--memory")
-                        : OnnxRunner.memoryFor(version.details().bytes()),
+                        : (long) version.details().memoryMib() << 20,
                 a.duration("--timeout")));
         Map<String, Object> data = new LinkedHashMap<>();
         if (a.has("--json")) {

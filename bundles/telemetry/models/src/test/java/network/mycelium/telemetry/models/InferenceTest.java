@@ -54,7 +54,7 @@ class InferenceTest {
     private void run(Fakes.Method submit, Fakes.Method await) throws Exception {
         var node = new MemoryCapsules("oak");
         ModelVersion version = new ModelRegistry(node.capsules, node.lineage, () -> "")
-                .add("pump", cid("file"), new ModelVersion.Details(1, List.of(), List.of(), Optional.empty(), ""))
+                .add("pump", cid("file"), new ModelVersion.Details(1, 256, List.of(), List.of(), Optional.empty(), ""))
                 .version();
         Jobs jobs = Fakes.of(
                 Jobs.class, Map.of("submit", submit, "await", await, "cancel", Fakes.doing(cancelled::addAll)));

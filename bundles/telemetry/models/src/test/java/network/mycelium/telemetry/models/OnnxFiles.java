@@ -52,6 +52,20 @@ public final class OnnxFiles {
                 .message(12, value("y", FLOAT, -1)));
     }
 
+    /// Looks its input up in a table of zeros, which the runtime creates when it loads the model.
+    public static byte[] table(long length) {
+        ProtoWriter shape = new ProtoWriter()
+                .varint(1, 1)
+                .varint(2, INT64)
+                .varint(7, length)
+                .text(8, "shape");
+        return model(graph(node("ConstantOfShape", "table", "shape"))
+                .message(1, node("Gather", "y", "table", "x"))
+                .message(5, shape)
+                .message(11, value("x", INT64, -1))
+                .message(12, value("y", FLOAT, -1)));
+    }
+
     /// Loops as often as its input says.
     public static byte[] loop() {
         ProtoWriter body = graph(node("Identity", "again", "condition"))

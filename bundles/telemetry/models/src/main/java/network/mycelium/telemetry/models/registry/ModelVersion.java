@@ -20,12 +20,20 @@ public record ModelVersion(Capsule capsule, int number, Details details) {
 
     /// What is known of a file before it becomes a version.
     ///
+    /// @param memoryMib the default memory limit of a run
     /// @param job the job that trained it
-    public record Details(int bytes, List<String> inputs, List<String> outputs, Optional<Cid> job, String description) {
+    public record Details(
+            int bytes,
+            int memoryMib,
+            List<String> inputs,
+            List<String> outputs,
+            Optional<Cid> job,
+            String description) {
         String json(int number) {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("number", number);
             json.put("bytes", bytes);
+            json.put("memoryMib", memoryMib);
             json.put("inputs", cut(inputs));
             json.put("outputs", cut(outputs));
             job.ifPresent(id -> json.put("job", id.toString()));
@@ -56,6 +64,7 @@ public record ModelVersion(Capsule capsule, int number, Details details) {
                         CapsuleMessages.positive(fields, "number"),
                         new Details(
                                 CapsuleMessages.positive(fields, "bytes"),
+                                CapsuleMessages.positive(fields, "memoryMib"),
                                 fields.texts("inputs", MAX_LIST_JSON),
                                 fields.texts("outputs", MAX_LIST_JSON),
                                 CapsuleMessages.id(fields, "job"),

@@ -13,9 +13,11 @@ import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.node.command.Sizes;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
+import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.support.process.ProcessPool;
 import network.mycelium.telemetry.models.runner.RuntimeStore.Search;
@@ -30,7 +32,11 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
 
     private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(2);
 
+    /// How many times larger than its file a loaded model may be.
+    private static final int MAX_EXPANSION = 40;
+
     private final WorkerFiles files;
+    private final Resources resources;
     private final WorkerPool pool;
     private final Labelled<Counter> runs;
     private final Counter starts;
@@ -38,6 +44,7 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
     /// Starts no process until the first run.
     public OnnxRunner(WorkerFiles files, Resources resources, Metrics metrics) {
         this.files = files;
+        this.resources = resources;
         pool = new WorkerPool(files, resources);
         runs = metrics.counter("mycelium_models_runs_total", "Tasks that ran on this node, by how they ended.", "end");
         starts = metrics.counter("mycelium_models_worker_starts_total", "Workers that were started.");
@@ -49,11 +56,6 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
                 "mycelium_models_idle_workers",
                 "Workers that wait for a run.",
                 () -> pool.counts().idle());
-    }
-
-    /// The default memory limit for a file of this size. Loading it makes several copies of its weights.
-    public static long memoryFor(long modelBytes) {
-        return RunLimits.DEFAULT.memoryBytes() + 4 * (modelBytes & -(1L << 20));
     }
 
     @Override
@@ -93,17 +95,23 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
     /// Loads a model in a worker of its own.
     ///
     /// @throws ProgramException if it cannot be loaded
-    public Signature inspect(Path model) throws ProgramException, IOException, InterruptedException {
+    public LoadedModel inspect(Path model) throws ProgramException, IOException, InterruptedException {
         long bytes = Files.size(model);
-        RunLimits limits =
-                RunLimits.DEFAULT.withMemoryBytes(4 * memoryFor(bytes)).withTime(LOAD_TIMEOUT);
+        long free = Math.max(resources.usage().get(Resource.MEMORY).free(), RunLimits.DEFAULT.memoryBytes());
+        RunLimits limits = RunLimits.DEFAULT
+                .withMemoryBytes(Math.min(free, (1L << 30) + MAX_EXPANSION * bytes))
+                .withTime(LOAD_TIMEOUT);
         WorkerProcess worker = start(new WorkerPool.Key("", limits), limits, bytes, Search.HOLDERS_THEN_MAVEN);
         try (var run = new WorkerRun(pool, worker, limits)) {
             return run.load(model);
         } catch (WorkerRun.FailedException e) {
             // The usual remedies are options of a run.
             throw new ProgramException(
-                    e.result.limit().isEmpty() ? e.getMessage() : "Loading it takes too much time or memory.", e);
+                    e.result.limit().isEmpty()
+                            ? e.getMessage()
+                            : "Loading it takes more than %s of memory, or 2 minutes."
+                                    .formatted(Sizes.text(limits.memoryBytes())),
+                    e);
         }
     }
 
@@ -147,7 +155,9 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
         RunLimits limits = request.limits();
         var key = new WorkerPool.Key(request.reuseKey(), limits);
         Optional<WorkerProcess> warm = pool.takeIdle(key);
-        WorkerProcess worker = warm.isPresent() ? warm.get() : start(key, limits, Files.size(model), Search.MEMBERS);
+        // What a limit has beyond the default is for the loaded model.
+        long modelBytes = Math.max(Files.size(model), limits.memoryBytes() - RunLimits.DEFAULT.memoryBytes());
+        WorkerProcess worker = warm.isPresent() ? warm.get() : start(key, limits, modelBytes, Search.MEMBERS);
         try (var run = new WorkerRun(pool, worker, limits)) {
             if (warm.isEmpty()) {
                 run.load(model);

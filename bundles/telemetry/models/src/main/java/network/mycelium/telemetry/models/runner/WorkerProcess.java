@@ -34,7 +34,7 @@ final class WorkerProcess extends ChildJvm {
     /// What a worker responds.
     sealed interface Response {}
 
-    record Loaded(Signature signature) implements Response {}
+    record Loaded(LoadedModel loaded) implements Response {}
 
     record Output(long memoryBytes, byte[] json) implements Response {}
 
@@ -84,7 +84,8 @@ final class WorkerProcess extends ChildJvm {
             out.flush();
             int status = in.readUnsignedByte();
             return status == WorkerProtocol.OK
-                    ? new Loaded(new Signature(WorkerProtocol.readList(in), WorkerProtocol.readList(in)))
+                    ? new Loaded(
+                            new LoadedModel(WorkerProtocol.readList(in), WorkerProtocol.readList(in), in.readLong()))
                     : failure(status, in);
         });
     }

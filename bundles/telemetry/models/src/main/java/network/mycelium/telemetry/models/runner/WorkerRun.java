@@ -54,10 +54,10 @@ final class WorkerRun implements AutoCloseable {
         this.limits = limits;
     }
 
-    Signature load(Path model) throws FailedException, IOException, InterruptedException {
+    LoadedModel load(Path model) throws FailedException, IOException, InterruptedException {
         Response response = send(timeout -> worker.load(model, timeout));
-        if (response instanceof WorkerProcess.Loaded(Signature signature)) {
-            return signature;
+        if (response instanceof WorkerProcess.Loaded(LoadedModel loaded)) {
+            return loaded;
         }
         throw failure(response);
     }

@@ -51,7 +51,7 @@ final class ExternalDataCheck {
             visit(Message.MODEL, new ProtoReader(model), 0);
         } catch (IllegalArgumentException e) {
             throw new InvalidDataException(
-                    "The file is damaged, or is not an ONNX model. %s. Export or copy it again."
+                    "The file is damaged, or is not an ONNX model. Export or copy it again. Cause: %s."
                             .formatted(e.getMessage()),
                     e);
         }

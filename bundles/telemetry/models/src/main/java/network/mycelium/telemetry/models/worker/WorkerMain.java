@@ -63,6 +63,7 @@ public final class WorkerMain {
             WorkerProtocol.writeList(
                     out, session.inputs.stream().map(TensorSpec::toString).toList());
             WorkerProtocol.writeList(out, session.outputs);
+            out.writeLong(watchdog.peak());
             return Optional.of(session);
         } catch (InvalidDataException e) {
             refuse(e.getMessage());

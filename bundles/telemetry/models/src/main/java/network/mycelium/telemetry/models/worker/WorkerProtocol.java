@@ -11,7 +11,7 @@ import java.util.List;
 /// | request | response after [#OK] |
 /// |---|---|
 /// | none; the worker has loaded the runtime | nothing |
-/// | the path of the model, once | two lists, which describe its inputs and outputs |
+/// | the path of the model, once | two lists, which describe its inputs and outputs, and the peak memory |
 /// | the path of an input, and the output limit | the peak memory, and the length and bytes of the JSON |
 public final class WorkerProtocol {
     /// The request succeeded.

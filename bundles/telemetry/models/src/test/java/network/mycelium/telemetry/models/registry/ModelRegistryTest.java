@@ -20,8 +20,8 @@ import org.json.JSONObject;
 import org.junit.jupiter.api.Test;
 
 class ModelRegistryTest {
-    private static final ModelVersion.Details DETAILS =
-            new ModelVersion.Details(10, List.of("x: float32[?,2]"), List.of("y: float32[?]"), Optional.empty(), "");
+    private static final ModelVersion.Details DETAILS = new ModelVersion.Details(
+            10, 256, List.of("x: float32[?,2]"), List.of("y: float32[?]"), Optional.empty(), "");
 
     private final MemoryCapsules oak = new MemoryCapsules("oak");
     private final ModelRegistry registry = registry(oak);
@@ -162,7 +162,7 @@ class ModelRegistryTest {
     void the_longest_messages_fit_into_a_capsule_and_have_the_fields_of_the_schema() throws Exception {
         List<String> many = Collections.nCopies(500, "\"long\": float32[?,2]");
         var details = new ModelVersion.Details(
-                1, many, many, Optional.of(cid("job")), "\u0001".repeat(ModelVersion.MAX_DESCRIPTION));
+                1, 256, many, many, Optional.of(cid("job")), "\u0001".repeat(ModelVersion.MAX_DESCRIPTION));
         for (int i = 0; i < 2 * ModelAlias.MAX_PREVIOUS; i++) {
             registry.promote("pump", registry.add("pump", cid("" + i), details).version(), 100);
         }

@@ -29,6 +29,7 @@ import network.mycelium.ipfs.ContentStore;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.metrics.Metrics;
 import network.mycelium.node.resources.Reservation;
+import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.support.process.ProcessPool;
 import network.mycelium.telemetry.models.OnnxFiles;
@@ -81,10 +82,13 @@ class OnnxRunnerTest {
     }
 
     private OnnxRunner runner(WorkerFiles from) {
-        Resources resources = Fakes.of(Resources.class, Map.of("reserve", _ -> {
-            reservations.incrementAndGet();
-            return Fakes.of(Reservation.class, Map.of("close", Fakes.doing(_ -> reservations.decrementAndGet())));
-        }));
+        Resources resources = Fakes.of(
+                Resources.class,
+                Map.of("usage", _ -> Map.of(Resource.MEMORY, new Resources.Usage(4L << 30, 0)), "reserve", _ -> {
+                    reservations.incrementAndGet();
+                    return Fakes.of(
+                            Reservation.class, Map.of("close", Fakes.doing(_ -> reservations.decrementAndGet())));
+                }));
         return new OnnxRunner(from, resources, new Metrics());
     }
 
@@ -174,8 +178,10 @@ class OnnxRunnerTest {
 
     @Test
     void a_model_is_described_or_refused_with_the_reason() throws Exception {
-        assertThat(runner.inspect(file(OnnxFiles.scale(2))))
-                .isEqualTo(new Signature(List.of("x: float32[?,2]"), List.of("y: float32[?,2]")));
+        LoadedModel loaded = runner.inspect(file(OnnxFiles.scale(2)));
+        assertThat(loaded.inputs()).containsExactly("x: float32[?,2]");
+        assertThat(loaded.outputs()).containsExactly("y: float32[?,2]");
+        assertThat(loaded.memoryMib()).isEqualTo(256);
         Map<String, byte[]> refused = Map.of(
                 "The file is damaged", Arrays.copyOf(OnnxFiles.scale(2), 40),
                 "external data", OnnxFiles.external("weights.bin"),
@@ -190,6 +196,16 @@ class OnnxRunnerTest {
                 .contains("external data");
         assertThat(workers()).isEmpty();
         assertThat(runner.startFailure()).isEmpty();
+    }
+
+    @Test
+    void the_default_memory_limit_covers_a_model_that_is_much_larger_than_its_file() throws Exception {
+        byte[] model = OnnxFiles.table(50_000_000);
+        int limit = runner.inspect(file(model)).memoryMib();
+        assertThat(limit).isGreaterThan(256 + 128);
+        assertThat(run(model, "[7]", RunLimits.DEFAULT.withMemoryBytes((long) limit << 20))
+                        .output())
+                .isEqualTo("{\"y\":[0.0]}");
     }
 
     @Test
