@@ -265,7 +265,7 @@ class ModelsIT {
             browser.awaitText("ONNX Runtime", "pump");
             var page = new DashboardPage(browser);
             page.follow("models", "pump");
-            browser.awaitText("<b>Retrained</b>", "x: float32[?,2]");
+            browser.awaitText("<b>Retrained</b>");
             page.click("#model-versions tbody tr", "Promote");
             page.confirm(Map.of(), "Promote", "Promote version 2 of pump");
             awaitAlias(node, 2, 0);

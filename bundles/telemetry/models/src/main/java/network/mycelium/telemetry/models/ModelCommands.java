@@ -120,7 +120,7 @@ public final class ModelCommands implements CommandGroup, MetricSource {
                                 .answers("[" + ModelRows.MODEL + "] | [" + ModelRows.VERSION + "]")
                                 .example("pump")
                                 .runs(a -> a.has("NAME") ? rows.versions(a.text("NAME")) : rows.models()),
-                        Command.named("promote", "Make a version live, or give it a part of the inputs")
+                        Command.named("promote", "Set the live version, or give a part of the inputs to a candidate")
                                 .argument("NAME", NAME, NAME_HELP)
                                 .argument("[VERSION]", "A number or an ID. Default: the candidate, or else the latest")
                                 .option(

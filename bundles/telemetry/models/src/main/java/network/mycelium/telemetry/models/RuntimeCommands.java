@@ -42,7 +42,8 @@ public final class RuntimeCommands implements CommandGroup {
                                 .answers(STATUS)
                                 .runs(_ -> status()),
                         Command.named("runtime", "Manage ONNX Runtime")
-                                .subcommand(Command.named("install", "Obtain ONNX Runtime now, and test it")
+                                .subcommand(Command.named(
+                                                "install", "Download ONNX Runtime or add it from a file, and test it")
                                         .argument(
                                                 "[FILE]",
                                                 ValueType.PATH,
