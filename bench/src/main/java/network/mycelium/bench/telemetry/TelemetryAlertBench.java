@@ -36,7 +36,7 @@ public final class TelemetryAlertBench {
               - name: bench
                 interval: 1s
                 rules:
-                  - {alert: Round, expr: 'count_values("round", vector(floor(time() / 3)))'}
+                  - {alert: Round, expr: 'count_values("round", floor(vector(time() / 3)))'}
             """;
 
     private final Path work;
