@@ -40,6 +40,7 @@ public final class BuiltInRules {
                 group("members", "network", members()),
                 group("disks", "network", List.of(disk(step))),
                 group("host", "node", List.of(diskForecast(step), memory(step), heat(step), clock(), health())),
+                longTrends(),
                 group("sensors", "node", sensors()));
         return RuleFile.parse(FILE, Map.of("groups", groups));
     }
@@ -65,7 +66,7 @@ public final class BuiltInRules {
     private static Object disk(long step) {
         return alert(
                 "DiskFillsUp",
-                DISK_FULL + " < 86400",
+                "min without (trend) (%s) < 86400".formatted(DISK_FULL),
                 new Timing(2 * step + "s", Math.max(60, 12 * step) + "s"),
                 Severity.WARNING,
                 "full {{ $value | humanizeDeadline }} ({{ $labels.mountpoint }})",
@@ -80,10 +81,15 @@ public final class BuiltInRules {
                 "(\n  0 * (%1$s < 0.01 * node_filesystem_size_bytes and %1$s < 2^30)".formatted(DISK),
                 trend(2 * step, 300),
                 trend(2 * step, 12 * 3600) + " and %s < 2^30".formatted(DISK),
-                trend(300, 4 * 3600),
-                trend(1200, 24 * 3600),
                 DISK + " + Inf\n) unless node_filesystem_readonly == 1");
-        return fields("record", DISK_FULL, "expr", expression);
+        return fields("record", DISK_FULL, "expr", expression, "labels", Map.of("trend", "short"));
+    }
+
+    /// Runs less often, because it reads older samples from the disk.
+    private static Object longTrends() {
+        String expression = trend(300, 4 * 3600) + "\n  or " + trend(1200, 24 * 3600);
+        Object rule = fields("record", DISK_FULL, "expr", expression, "labels", Map.of("trend", "long"));
+        return fields("name", "trends", "scope", "node", "interval", "2m", "rules", List.of(rule));
     }
 
     /// The seconds until a file system is full, if that is within the horizon. Each of three consecutive periods has

@@ -158,7 +158,7 @@ class AlertCommandsTest {
             assertThat(run("rules", "show", "house").out()).isEqualTo(shown).contains("°C");
         }
         assertThat(add(run("rules", "show", "builtin").out().getBytes(UTF_8)).out())
-                .startsWith("Replaced house with 11 rules.");
+                .startsWith("Replaced house with 12 rules.");
     }
 
     @Test
