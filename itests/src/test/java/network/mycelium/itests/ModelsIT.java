@@ -267,7 +267,7 @@ class ModelsIT {
             page.follow("models", "pump");
             browser.awaitText("<b>Retrained</b>");
             page.click("#model-versions tbody tr", "Promote");
-            page.confirm(Map.of(), "Promote", "Promote version 2 of pump");
+            page.confirm(Map.of("split", "100"), "Promote", "Version 2 will get 100 % of the inputs");
             awaitAlias(node, 2, 0);
         }
         JSONObject request = new JSONObject().put("words", List.of("pump")).put("options", Map.of("data", "[1,-2]"));
