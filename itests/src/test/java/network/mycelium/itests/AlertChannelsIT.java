@@ -94,6 +94,9 @@ class AlertChannelsIT {
             assertThat(exported).contains("alert-channels");
             assertThat(exported + founder.send("alert", "channels", "--json").out() + member.output())
                     .doesNotContain(TOKEN);
+            assertThat(founder.send("node", "log").ok().out())
+                    .contains("--webhook http://127.0.0.1")
+                    .doesNotContain(TOKEN);
             Path file = Files.writeString(temp.resolve("state.json"), exported);
             assertThat(founder.send("network", "apply", "--file", file.toString(), "--yes")
                             .ok()

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /// What must not stand in logs, records, histories and tables: tickets, private keys, passwords in addresses, and the
 /// values of settings and options whose names say that they are secret (`password=`, `--token`, and settings that are
 /// private, which by the Metatype convention begin with a dot). Values that are written to the key-value
-/// store are replaced by their length.
+/// store are replaced by their length. The URL of an alert channel loses its path and its query.
 public final class Secrets {
     private static final String NAME = SecretNames.PART;
     private static final String KEY = "(?:--?)?(?:\\.[\\w.-]+|[\\w.-]*" + NAME + "[\\w.-]*)=";
@@ -27,6 +27,12 @@ public final class Secrets {
     /// A word that is one setting, whatever its value is.
     private static final Pattern WHOLE = Pattern.compile("(?is)(" + KEY + ").+");
 
+    private static final Pattern CHANNEL =
+            Pattern.compile("\\balert['\"]?[ \\t:]++['\"]?channel['\"]?[ \\t](?:\\\\\\R|.)*+");
+    /// A URL without a scheme is refused, but its command is recorded too.
+    private static final Pattern CHANNEL_URL = Pattern.compile("(--[\\w-]++['\"]?[\\s=]++['\"]?\\w++://[^/?\\s'\"]*+"
+            + "|--(?:webhook|alertmanager)['\"]?[\\s=]++['\"]?(?!\\w++://)[^/?\\s'\"]*+)[/?][^\\s'\"]++");
+
     private Secrets() {}
 
     /// @param text a command line, or the value of a setting
@@ -34,6 +40,9 @@ public final class Secrets {
         String hidden = TICKET.matcher(StoredValues.hide(text)).replaceAll("mycelium$1-...");
         hidden = PEM.matcher(hidden).replaceAll("(private key)");
         hidden = USER_INFO.matcher(hidden).replaceAll("$1:...@");
+        hidden = CHANNEL.matcher(hidden)
+                .replaceAll(command -> Matcher.quoteReplacement(
+                        CHANNEL_URL.matcher(command.group()).replaceAll("$1/...")));
         // These patterns are slow on long words, and each needs an equals sign.
         if (hidden.contains("=")) {
             hidden = PARAMETER.matcher(hidden).replaceAll("$1...");

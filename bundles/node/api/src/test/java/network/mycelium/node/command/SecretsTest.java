@@ -28,6 +28,12 @@ class SecretsTest {
                 "x API_KEY=abc Passphrase=def access-key=g | x API_KEY=... Passphrase=... access-key=...",
                 "x path=/etc/passwd count=5 name=token | x path=/etc/passwd count=5 name=token",
                 "repo add https://host:8443/repository/ | repo add https://host:8443/repository/",
+                "alert:channel a --webhook https://h:1/T/x?k=v --after 1m | alert:channel a --webhook https://h:1/... --after 1m",
+                "alert channel a --alertmanager='http://h?k' --ca-file /a/b | alert channel a --alertmanager='http://h/...' --ca-file /a/b",
+                "network on elm 'alert channel a --webhok https://h/T' | network on elm 'alert channel a --webhok https://h/...'",
+                "alert channel a --webhook h/T | alert channel a --webhook h/...",
+                "alert channel a --webhook https://h | alert channel a --webhook https://h",
+                "bot --webhook https://h/T | bot --webhook https://h/T",
                 "component load greeter | component load greeter"
             })
     void what_is_secret_is_not_shown_and_the_rest_is(String line, String shown) {
