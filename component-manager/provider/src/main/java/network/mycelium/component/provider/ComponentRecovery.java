@@ -58,7 +58,7 @@ final class ComponentRecovery implements Supervisor.Ward {
         this.readiness = readiness;
         this.clock = clock;
         this.downloads = new BundleDownloads(clock);
-        context.addBundleListener(readiness.listener());
+        readiness.open();
     }
 
     @Override
@@ -121,7 +121,7 @@ final class ComponentRecovery implements Supervisor.Ward {
 
     synchronized void close() {
         closed = true;
-        context.removeBundleListener(readiness.listener());
+        readiness.close();
         if (fetching != null) {
             fetching.interrupt();
         }

@@ -11,8 +11,10 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.component.Change;
 import network.mycelium.component.provider.framework.BundleDiagnosis;
+import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.framework.Verdict.Kind;
 import org.junit.jupiter.api.AfterEach;
@@ -147,6 +149,23 @@ class DsReadinessTest {
             assertThat(awaited(bundles)).as(broken).contains("a 1.0.0", "DS component");
             bundles.getFirst().uninstall();
         }
+    }
+
+    @Test
+    void a_lost_service_shows_within_a_second_after_a_quiet_period() throws Exception {
+        var now = new AtomicLong();
+        var readiness = new Readiness(bench.context, bench.installed, now::get);
+        readiness.open();
+        var source = bench.context.registerService(Readable.class, _ -> -1, null);
+        List<Bundle> bundles = started(own("1.0.0", ds("reader", IMMEDIATE, NEEDS)));
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
+        assertThat(readiness.status(bundles).kind()).isEqualTo(Kind.READY);
+
+        source.unregister();
+        now.addAndGet(Duration.ofMillis(1001).toNanos());
+
+        assertThat(readiness.status(bundles).kind()).isEqualTo(Kind.UNSATISFIED);
+        readiness.close();
     }
 
     @Test

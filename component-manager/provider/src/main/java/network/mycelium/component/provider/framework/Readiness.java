@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.provider.framework.DsComponent.State;
 import network.mycelium.component.provider.framework.Verdict.Kind;
+import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -42,6 +43,9 @@ public final class Readiness {
     /// second.
     private static final Duration STATUS_AGE = Duration.ofSeconds(1);
 
+    /// The same while no service changes. A DS component rarely fails without a change of a service.
+    private static final Duration QUIET_STATUS_AGE = Duration.ofSeconds(10);
+
     /// Services and DS components that a problem names; more are counted.
     private static final int MAX_NAMED = 3;
 
@@ -56,6 +60,9 @@ public final class Readiness {
     /// Only those in which all is well.
     private final Map<List<Bundle>, Snapshot> recent = new ConcurrentHashMap<>();
 
+    private final AllServiceListener services = _ -> serviceChanged();
+    private volatile long quietSince;
+
     public Readiness(BundleContext context, InstalledBundles installed) {
         this(context, installed, System::nanoTime);
     }
@@ -68,9 +75,20 @@ public final class Readiness {
         this.runtime = new DsRuntime(context);
     }
 
-    /// Must be registered for [#status] to be right.
-    public SynchronousBundleListener listener() {
-        return listener;
+    /// Must be called for [#status] to be right.
+    public void open() {
+        serviceChanged();
+        context.addBundleListener(listener);
+        context.addServiceListener(services);
+    }
+
+    public void close() {
+        context.removeServiceListener(services);
+        context.removeBundleListener(listener);
+    }
+
+    private void serviceChanged() {
+        quietSince = nanos.getAsLong();
     }
 
     private void bundleChanged(BundleEvent event) {
@@ -86,9 +104,9 @@ public final class Readiness {
     public String await(Collection<Bundle> bundles, Duration timeout) throws InterruptedException {
         long deadline = nanos.getAsLong() + timeout.toNanos();
         var changed = new Semaphore(0);
-        ServiceListener services = event -> changed.release();
+        ServiceListener arrivals = event -> changed.release();
         BundleListener states = event -> changed.release();
-        context.addServiceListener(services);
+        context.addServiceListener(arrivals);
         context.addBundleListener(states);
         try {
             long failing = 0;
@@ -118,7 +136,7 @@ public final class Readiness {
                 failing = failed(rules).isEmpty() ? 0 : failing + Math.min(waited, step);
             }
         } finally {
-            context.removeServiceListener(services);
+            context.removeServiceListener(arrivals);
             context.removeBundleListener(states);
         }
     }
@@ -180,10 +198,14 @@ public final class Readiness {
         return verdict.isReady() ? "" : verdict.problem();
     }
 
-    /// Whether the bundles are ready. A DS component that fails may show a second late.
+    /// Whether the bundles are ready. A DS component that fails may show a second late, or ten if no service changes.
     public Verdict status(List<Bundle> bundles) {
         long now = nanos.getAsLong();
-        recent.values().removeIf(snapshot -> now - snapshot.nanos() > STATUS_AGE.toNanos());
+        recent.values().removeIf(snapshot -> {
+            // SCR may still have been reacting to a change just before the snapshot.
+            boolean quiet = snapshot.nanos() - quietSince > STATUS_AGE.toNanos();
+            return now - snapshot.nanos() > (quiet ? QUIET_STATUS_AGE : STATUS_AGE).toNanos();
+        });
         Snapshot snapshot = recent.get(bundles);
         if (snapshot != null) {
             Verdict verdict = verdict(bundles, snapshot.rules());
