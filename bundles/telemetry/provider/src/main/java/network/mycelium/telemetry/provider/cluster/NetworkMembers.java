@@ -31,7 +31,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class NetworkMembers implements Members {
     private static final Logger LOG = System.getLogger(NetworkMembers.class.getName());
     private static final String COMPONENT = "telemetry";
-    private static final long CACHE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long CACHE_NANOS = Duration.ofSeconds(3).toNanos();
     /// A member that stops the component counts as down for this long, since an update or a restart looks the same.
     private static final long LINGER_NANOS = Duration.ofMinutes(5).toNanos();
 
@@ -84,6 +84,13 @@ public final class NetworkMembers implements Members {
 
     @Override
     public Peer self() {
+        return all().stream()
+                .filter(peer -> peer.id().equals(host.id()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Peer findSelf() {
         return new Peer(host.id(), identity.member(host.id()).map(Member::name).orElse(hostName), true);
     }
 
@@ -98,7 +105,7 @@ public final class NetworkMembers implements Members {
     }
 
     private List<Peer> find(long now) {
-        List<Peer> peers = new ArrayList<>(List.of(self()));
+        List<Peer> peers = new ArrayList<>(List.of(findSelf()));
         Director current = director;
         if (current != null) {
             boolean directed =
