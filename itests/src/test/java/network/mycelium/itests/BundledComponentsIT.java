@@ -124,14 +124,18 @@ public class BundledComponentsIT {
         uses.put("http", () -> contains(run("http", "status"), port("http")));
         uses.put("ipfs", this::useIpfs);
         uses.put("jobs", this::useJobs);
+        uses.put("mail", () -> assertRegistered("network.mycelium.telemetry.channel.AlertChannel"));
         uses.put("market", () -> contains(run("market", "offers"), "(none)"));
         uses.put("maven", this::useMaven);
         uses.put("mdns", this::useMdns);
         uses.put("mesh", () -> contains(run("topology", "health"), "overall"));
+        uses.put("models", () -> contains(run("model", "status"), "ONNX Runtime"));
+        uses.put("mqtt", () -> assertRegistered("network.mycelium.telemetry.sensor.SensorDriver"));
         uses.put("ram", () -> contains(run("ram", "status"), "(none)"));
         uses.put("simulate", () -> contains(run("simulate", "growth", "--steps", "10"), "Simulated growth"));
         uses.put("spores", () -> contains(run("spore", "status"), "latent"));
         uses.put("ssh", this::useSsh);
+        uses.put("telemetry", () -> contains(run("metrics", "query", "6 * 7"), "42"));
         uses.put("trust", () -> contains(run("trust", "list"), "founder"));
         uses.put("wasm", () -> contains(run("wasm", "status"), "0 busy"));
         return uses;
@@ -170,6 +174,11 @@ public class BundledComponentsIT {
             // The manager forgets a component after it has uninstalled the bundles.
             await(name + " is no longer listed", () -> manager.components().isEmpty());
         }
+    }
+
+    /// For a component that only `telemetry` uses.
+    private void assertRegistered(String service) throws Exception {
+        assertEquals(service, 1, context.getAllServiceReferences(service, null).length);
     }
 
     private void useIpfs() throws Exception {

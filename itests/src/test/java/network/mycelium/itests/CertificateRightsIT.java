@@ -89,6 +89,16 @@ class CertificateRightsIT {
                     ask(new ProtoWriter().varint(1, JOB_LOOKUP).toBytes())),
             entry("/mycelium/capsules/1 list and download capsules", ask(new byte[0])),
             entry("/mycelium/series/1 read and replicate time series", ask(new byte[0], "Only members")),
+            entry("/mycelium/alerts/1 read alerts; report the caller's own", ask(new byte[0])),
+            entry(
+                    "/mycelium/alert-channels/1 read the status of deliveries",
+                    (_, stream) -> stream.input().read() >= 0),
+            entry("/mycelium/stream/1 list and read streams", (_, stream) -> {
+                Delimited.write(stream, message(1, new ProtoWriter()));
+                stream.closeWrite();
+                String response = new String(stream.input().readAllBytes(), ISO_8859_1);
+                return !response.isEmpty() && !response.contains("read-only access");
+            }),
             entry("/mycelium/images/1 download images", tell()),
             entry("/mycelium/container/1 read a container's log", ask(container("[]"), "access, and")),
             entry(
@@ -180,7 +190,19 @@ class CertificateRightsIT {
         }
         network.amend(List.of(founder), "rule", "trust", "quorum", "--validators", "founder,standard,second,third");
         for (String component : List.of(
-                "bft", "spores", "ipfs", "containers", "ram", "trust", "market", "mesh", "simulate", "jobs", "wasm", "telemetry", "models")) {
+                "bft",
+                "spores",
+                "ipfs",
+                "containers",
+                "ram",
+                "trust",
+                "market",
+                "mesh",
+                "simulate",
+                "jobs",
+                "wasm",
+                "telemetry",
+                "models")) {
             founder.send("component", "load", component).ok();
         }
     }

@@ -35,12 +35,16 @@ final class StatusProtocol {
 
     /// @return closing it withdraws the protocol
     AutoCloseable serve(Supplier<List<ChannelStatus>> statuses, Predicate<PeerId> admitted) {
-        return host.handle(
-                ID,
-                rpc.server((peer, _) -> ChannelStatuses.newBuilder()
-                                .addAllChannels(admitted.test(peer) ? statuses.get() : List.of())
-                                .build())
-                        .limitStreamsPerPeer(4));
+        var server = rpc.server((_, _) -> ChannelStatuses.newBuilder()
+                        .addAllChannels(statuses.get())
+                        .build())
+                .limitStreamsPerPeer(4);
+        return host.handle(ID, stream -> {
+            if (!admitted.test(stream.peer())) {
+                throw new IOException("Reading the status of channels requires read-only access.");
+            }
+            server.handle(stream);
+        });
     }
 
     List<ChannelStatus> ask(PeerId peer) throws IOException {
