@@ -72,7 +72,7 @@ public final class AlertCommands implements CommandGroup {
                         .answers(AlertText.ALERTS)
                         .example("DiskFillsUp --since 1d")
                         .runs(this::history),
-                selecting("why", "Explain why an alert fires or not, and which channels have received it", "ALERT")
+                selecting("why", "Show why an alert fires or not, and which channels have received it", "ALERT")
                         .access(Access.READ_ONLY)
                         .answers(AlertExplanation.SHAPE)
                         .example("DiskFillsUp --node elm")
@@ -84,7 +84,7 @@ public final class AlertCommands implements CommandGroup {
                         .answers(AlertText.ALERTS)
                         .example("DiskFillsUp --node elm")
                         .runs(this::acknowledge),
-                selecting("silence", "Suppress the notifications of matching alerts for a time", "[ALERT]")
+                selecting("silence", "Silence matching alerts for a time", "[ALERT]")
                         .option("--for DURATION", DURATION.between("1s", "366d").orElse("2h"), "How long it lasts")
                         .option("--comment TEXT", "A note for other operators")
                         .option("--remove ID", "End this silence instead")

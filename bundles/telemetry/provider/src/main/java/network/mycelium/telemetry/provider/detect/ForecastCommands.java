@@ -56,7 +56,7 @@ public final class ForecastCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "metrics",
-                Command.named("forecast", "Predict a PromQL expression, with a 90 % interval and the past error")
+                Command.named("forecast", "Forecast a PromQL expression, with a 90 % interval and the past error")
                         .details("A back-test picks a linear trend, seasonal naive or Holt-Winters for each series.")
                         .argument("EXPRESSION", "A PromQL expression with at most 50 series")
                         .option("--for DURATION", Answers.PERIOD.orElse("1d"), "How far to look ahead")

@@ -65,7 +65,7 @@ public final class ChannelCommands implements CommandGroup {
                         .access(Access.READ_ONLY)
                         .answers(ChannelReport.SHAPE)
                         .runs(_ -> list()),
-                Command.named("test", "Send a test alert to a channel from this node")
+                Command.named("test", "Test a channel by sending it an alert from this node")
                         .details("The test ignores the channel's filters and quiet hours, and is not retried.")
                         .argument("NAME", "The channel to test")
                         .access(Access.STANDARD)

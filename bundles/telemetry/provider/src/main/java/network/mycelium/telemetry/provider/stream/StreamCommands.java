@@ -60,7 +60,7 @@ public final class StreamCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "stream",
-                Command.named("publish", "Append messages to a stream on this node")
+                Command.named("publish", "Publish messages to a stream on this node")
                         .details("""
                                 The command returns when the messages are synced to the disk. It creates a missing
                                 stream. Without DATA, each line of the standard input is one message.""")
