@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -126,7 +125,7 @@ public final class ScrapeTargets implements HealthCheck {
 
     synchronized void remove(String name) throws InterruptedException {
         if (!running.containsKey(name)) {
-            throw new NoSuchElementException(
+            throw new IllegalArgumentException(
                     "This node scrapes no exporter \"%s\". See `metrics scrape list`.".formatted(name));
         }
         save(allBut(name));

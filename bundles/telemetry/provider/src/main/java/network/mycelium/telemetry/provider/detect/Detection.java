@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -152,7 +151,7 @@ public final class Detection implements HealthCheck, MetricSource {
     synchronized void unwatch(String selector) {
         List<String> changed = allBut(selector);
         if (changed.size() == selectors.size()) {
-            throw new NoSuchElementException("This node does not watch " + selector + ". See `metrics watch`.");
+            throw new IllegalArgumentException("This node does not watch " + selector + ". See `metrics watch`.");
         }
         change(changed);
     }

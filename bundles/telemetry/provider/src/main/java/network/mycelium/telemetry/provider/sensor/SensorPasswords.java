@@ -6,7 +6,6 @@ import static network.mycelium.identity.SealedStatements.SECRET;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
@@ -56,7 +55,7 @@ public final class SensorPasswords {
 
     String remove(String name) throws IdentityException {
         if (!has(name)) {
-            throw new NoSuchElementException("There is no password \"%s\" for sensors.".formatted(name));
+            throw new IllegalArgumentException("There is no password \"%s\" for sensors.".formatted(name));
         }
         sealed.withdraw(SECRET, PREFIX + name);
         return statements.told(SECRET, PREFIX + name);

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -104,8 +103,9 @@ final class SensorRegistry {
 
     Sensor get(String name) {
         return Optional.ofNullable(sensors.get(name))
-                .orElseThrow(() -> new NoSuchElementException(
-                        "This node has no sensor \"%s\". See `sensor list`.".formatted(name)));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "This node has no sensor \"%s\". See `sensor list`; `network on NODE` reaches another member."
+                                .formatted(name)));
     }
 
     /// Waits briefly for the first attempt, so that the caller sees a wrong address or password.
@@ -158,7 +158,7 @@ final class SensorRegistry {
         }
         for (String device : forgotten) {
             if (!sensor.hasDevice(device)) {
-                throw new NoSuchElementException(
+                throw new IllegalArgumentException(
                         "The sensor %1$s has no device \"%2$s\". See `sensor list %1$s`.".formatted(name, device));
             }
         }

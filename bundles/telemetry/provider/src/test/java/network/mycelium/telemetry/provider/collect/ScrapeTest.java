@@ -185,7 +185,7 @@ class ScrapeTest {
         assertThat(series.samples().stream()
                         .filter(sample -> sample.labels().get("job").equals("gone") && Sample.isStale(sample.value())))
                 .hasSize(4);
-        assertThat(run("remove", "gone").err()).contains("no exporter \"gone\"");
+        assertThat(run("remove", "gone").err()).startsWith("This node scrapes no exporter \"gone\"");
 
         targets.deactivate();
         targets = activated();

@@ -141,6 +141,6 @@ class DetectionTest {
                 .isZero();
         feed(many(60), 1, _ -> 20);
         assertThat(series.query("anomaly_score", now, QueryScope.NODE).series()).isEmpty();
-        assertThat(run("metrics", "watch", "heat", "--remove").err()).contains("does not watch");
+        assertThat(run("metrics", "watch", "heat", "--remove").err()).startsWith("This node does not watch");
     }
 }

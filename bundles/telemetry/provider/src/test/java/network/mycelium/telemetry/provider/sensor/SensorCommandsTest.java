@@ -175,8 +175,9 @@ class SensorCommandsTest {
                     assertThat(answer.exit()).as(line).isEqualTo(UsageException.EXIT);
                 });
         assertThat(node.run(ADD).err()).contains("exists");
-        assertThat(node.run("remove other").err()).contains("no sensor \"other\"");
-        assertThat(node.run("set greenhouse --topic x --forget y").err()).contains("no device \"y\"");
+        assertThat(node.run("remove other").err()).startsWith("This node has no sensor \"other\"");
+        assertThat(node.run("set greenhouse --topic x --forget y").err())
+                .startsWith("The sensor greenhouse has no device \"y\"");
         assertThat(node.run("set greenhouse --user u --secret broker").err()).contains("no network");
         assertThat(node.run("add a --driver modbus").err()).contains("No index lists modbus");
         assertThat(new JSONArray(node.ok("list --json"))).hasSize(1);
