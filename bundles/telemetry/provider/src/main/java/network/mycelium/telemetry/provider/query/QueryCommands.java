@@ -174,6 +174,10 @@ public final class QueryCommands implements CommandGroup {
             throw new IllegalStateException(
                     TerminalText.line(QueryAnswer.missing(result)) + " Add --partial to export it anyway.");
         }
+        if (result.series().isEmpty()) {
+            throw new IllegalStateException(
+                    "No series match in this period. `metrics list` shows the metrics that exist.");
+        }
         int limit = a.is("--format", "svg") ? ChartSvg.MOST_SERIES : Integer.MAX_VALUE;
         String text = a.is("--format", "svg")
                 ? ChartSvg.of(

@@ -203,6 +203,15 @@ class QueryCommandsTest {
     }
 
     @Test
+    void an_export_of_no_series_fails() {
+        answer(Type.MATRIX, List.of());
+        Answer answer = run("export", "mistyped", "--since", "1h");
+        assertThat(answer.exit()).isEqualTo(1);
+        assertThat(answer.err()).startsWith("No series match");
+        assertThat(answer.out()).isEmpty();
+    }
+
+    @Test
     void read_only_access_is_enough() {
         assertThat(commands.group().commands().commands()).allMatch(command -> command.access() == Access.READ_ONLY);
     }
