@@ -190,7 +190,10 @@ final class ChannelFields {
         try {
             zone = ZoneId.of(zone).getId();
         } catch (DateTimeException e) {
-            throw new FieldException("zone", "quiet hours require a time zone, such as Europe/Oslo or UTC");
+            throw new FieldException(
+                    "zone",
+                    (zone.isEmpty() ? "quiet hours require a time zone," : "unknown time zone; expected one")
+                            + " such as Europe/Oslo or UTC");
         }
         return ChannelQuietHours.newBuilder()
                 .setFrom(minutes(hours, 1))

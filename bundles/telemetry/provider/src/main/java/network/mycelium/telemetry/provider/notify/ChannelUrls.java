@@ -8,6 +8,7 @@ import java.util.Objects;
 /// Splits a receiver's URL into its public origin and the rest, which often is a token.
 final class ChannelUrls {
     private static final String MASK = "/...";
+    private static final String EXPECTED = "expected a URL such as https://example.org/hook";
 
     private ChannelUrls() {}
 
@@ -17,10 +18,11 @@ final class ChannelUrls {
         try {
             url = new URI(text);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("invalid URL: " + e.getReason().toLowerCase(Locale.ROOT));
+            throw new IllegalArgumentException(
+                    "%s (%s)".formatted(EXPECTED, e.getReason().toLowerCase(Locale.ROOT)));
         }
         if (!String.valueOf(url.getScheme()).matches("(?i)https?") || url.getHost() == null || url.getPort() > 65_535) {
-            throw new IllegalArgumentException("expected a URL such as https://example.org/hook");
+            throw new IllegalArgumentException(EXPECTED);
         }
         if (url.getRawUserInfo() != null) {
             throw new IllegalArgumentException("the URL contains a login; use the options user and secret instead");
