@@ -219,7 +219,7 @@ public final class AlertCommands implements CommandGroup {
         silences.forEach(silence -> table.row(
                 silence.id(),
                 Selectors.text(silence.matchers()),
-                "in " + AlertText.age(now(), silence.ends()),
+                "in " + AlertText.remaining(now(), silence.ends()),
                 silence.member(),
                 silence.comment()));
         return new Shown(

@@ -55,7 +55,7 @@ final class AlertExplanation {
         Map<String, Object> facts =
                 AlertText.fields("rule", rule.name() + " in " + state.group().id());
         facts.put("expression", rule.expression().strip());
-        facts.put("for", AlertText.age(now, now.plusMillis(rule.pending())));
+        facts.put("for", AlertText.exact(rule.pending()));
         facts.put("evaluator", evaluator);
         state.errors().forEach((name, error) -> facts.put("error on " + name, error));
         List<Map<String, Object>> selectors = PromQl.selectors(rule.expression()).stream()
@@ -149,7 +149,8 @@ final class AlertExplanation {
                     case NEW, REPEAT -> "a delivery is due; `alert channels` shows errors";
                     case SENT ->
                         "repeats in "
-                                + AlertText.age(now, sent.plus(route.channel().repeat()));
+                                + AlertText.remaining(
+                                        now, sent.plus(route.channel().repeat()));
                     case PENDING -> "the alert is pending";
                     case BELOW_SEVERITY ->
                         "the channel's lowest severity is "
@@ -158,7 +159,7 @@ final class AlertExplanation {
                         "the channel requires " + Selectors.text(route.channel().match());
                     case SILENCED -> "silenced by " + String.join(", ", alert.silences());
                     case ACKNOWLEDGED -> "the alert is acknowledged";
-                    case WAITING -> "escalates in " + AlertText.age(now, route.escalation(alert));
+                    case WAITING -> "escalates in " + AlertText.remaining(now, route.escalation(alert));
                     case QUIET -> "the channel has quiet hours";
                 };
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
@@ -128,13 +129,29 @@ final class AlertText {
 
     /// Such as `12m`, rounded down.
     static String age(Instant from, Instant to) {
-        long seconds = Math.max(0, Duration.between(from, to).toSeconds());
+        return rounded(Duration.between(from, to), Math::floor);
+    }
+
+    /// Rounded to the nearest unit, so that a new silence of four hours ends in `4h`.
+    static String remaining(Instant now, Instant end) {
+        return rounded(Duration.between(now, end), Math::rint);
+    }
+
+    /// As in a rule file, such as `2m30s`.
+    static String exact(long millis) {
+        return Duration.ofMillis(millis).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+
+    private static String rounded(Duration time, DoubleUnaryOperator rounding) {
+        double seconds = Math.max(0, time.toSeconds());
         if (seconds < 120) {
-            return seconds + "s";
+            return (long) seconds + "s";
         }
         if (seconds < 2 * 3600) {
-            return seconds / 60 + "m";
+            return (long) rounding.applyAsDouble(seconds / 60) + "m";
         }
-        return seconds < 2 * 86_400 ? seconds / 3600 + "h" : seconds / 86_400 + "d";
+        return seconds < 2 * 86_400
+                ? (long) rounding.applyAsDouble(seconds / 3600) + "h"
+                : (long) rounding.applyAsDouble(seconds / 86_400) + "d";
     }
 }

@@ -102,7 +102,7 @@ class AlertCommandsTest {
                 .containsEntry("evaluator", "elm")
                 .containsEntry("since", "2026-03-02T12:00:10Z");
         assertThat(run("why", "Hot").out())
-                .contains("heat: 1 series", "ops: sent 3m ago; repeats in 3h", "boss: not sent; escalates in 27m");
+                .contains("heat: 1 series", "ops: sent 3m ago; repeats in 4h", "boss: not sent; escalates in 27m");
         assertThat(run("why", "SensorSilent").out()).contains("mycelium_sensor_silent: 0 series", "No alert");
 
         assertThat(run("ack", "Hot", "--node", "oak").err()).startsWith("No firing alert matches");
