@@ -14,8 +14,7 @@ import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 
 /// Generates the remote write requests of one shard of a Prometheus that scrapes hosts. The same arguments give the
-/// same
-/// bytes. The series are modelled on node_exporter's: 40 CPU counters and 40 other series for each host.
+/// same bytes. The series are modelled on node_exporter's: 40 CPU counters and 40 other series for each host.
 final class ScrapedHosts {
     static final int CPU_SERIES = 40;
     static final int SERIES = 2 * CPU_SERIES;

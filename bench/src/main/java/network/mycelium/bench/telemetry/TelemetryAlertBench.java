@@ -25,8 +25,7 @@ import network.mycelium.testkit.TestNetwork;
 import org.json.JSONObject;
 
 /// Measures the time from a firing rule to a webhook, beside Prometheus with Alertmanager, and the time from the kill
-/// of
-/// a member to `MemberDown`. Three nodes run with the default settings.
+/// of a member to `MemberDown`. Three nodes run with the default settings.
 public final class TelemetryAlertBench {
     private static final int ALERTS = Integer.getInteger("alerts", 10);
     private static final int KILLS = Integer.getInteger("kills", 3);

@@ -22,8 +22,8 @@ import org.json.JSONObject;
 public final class TelemetryFootprintBench {
     private static final int SERIES = 1000;
     private static final Duration SETTLING = Duration.ofSeconds(Integer.getInteger("settling", 120));
-    /// Whole minutes, because a node writes once a minute.
-    private static final Duration WATCHED = Duration.ofMinutes(Integer.getInteger("minutes", 3));
+    /// Long enough to include the zeros that a log writes ahead of its records.
+    private static final Duration WATCHED = Duration.ofMinutes(Integer.getInteger("minutes", 30));
 
     private static final Path NETDATA = Path.of("/usr/sbin/netdata");
     private static final String RULES = """

@@ -12,8 +12,7 @@ import network.mycelium.telemetry.alert.Alert;
 import network.mycelium.telemetry.series.Labels;
 
 /// Decides whether a rule with `action: drain` puts this node into maintenance. All members have the same alerts, so
-/// each
-/// reaches the same result without a coordinator.
+/// each reaches the same result without a coordinator.
 public final class DrainPolicy {
     /// The time for the alerts of other members to arrive.
     public static final Duration DELAY = Duration.ofSeconds(5);

@@ -23,8 +23,7 @@ record MissingSeries(TimeSeries series, QueryScope scope, Rule rule, long time) 
     private static final long HISTORY = Duration.ofHours(1).toMillis();
 
     /// The alerts for which no selector has a series, or one selector has lost its series. A selector that never had
-    /// one
-    /// is normal in rules with `or` and `unless`.
+    /// one is normal in rules with `or` and `unless`.
     Set<Labels> of(List<AlertEntry> unmatched) {
         Set<Labels> lost = new HashSet<>();
         if (unmatched.isEmpty()) {

@@ -6,8 +6,7 @@ import network.mycelium.telemetry.series.Series;
 /// Draws a series as one line of text, scaled from its lowest cell to its highest.
 ///
 /// A cell shows the mean of its finite samples. Without one it is `↑` or `↓` for an infinity, `?` for NaN, and `·` if
-/// it
-/// has no sample.
+/// it has no sample.
 public final class Sparkline {
     private static final String BARS = "▁▂▃▄▅▆▇█";
     private static final int FLAT = 3;

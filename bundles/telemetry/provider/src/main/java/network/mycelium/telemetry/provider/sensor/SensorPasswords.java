@@ -17,8 +17,7 @@ import org.osgi.service.component.annotations.Reference;
 /// The sealed passwords of sensors. The service exists while the node belongs to a network. Thread-safe.
 ///
 /// They have a prefix of their own. Otherwise a caller who may add a sensor could have any secret of the network sent
-/// to
-/// a broker of their choice.
+/// to a broker of their choice.
 @Component(service = SensorPasswords.class, property = "mycelium.network=optional")
 public final class SensorPasswords {
     private static final String PREFIX = "sensor/";
