@@ -177,7 +177,10 @@ final class AlertSimulation {
         private final Envelopes envelopes;
         private final List<ByteString> disk = new ArrayList<>();
         private final Map<Node, Long> heard = new LinkedHashMap<>();
+
+        @SuppressWarnings("UndefinedEquals") // Futures are compared by identity, and the order has to be repeatable.
         private final Map<CompletableFuture<Void>, Message> queued = new LinkedHashMap<>();
+
         private AlertRecords records;
         private AlertEngine engine;
         private long due;
