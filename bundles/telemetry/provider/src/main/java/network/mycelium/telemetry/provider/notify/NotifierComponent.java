@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
-import network.mycelium.node.command.Access;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
@@ -46,11 +45,7 @@ public final class NotifierComponent implements Notifier, MetricSource, HealthCh
         types = new ChannelTypes(components);
         dispatcher = new Dispatcher(types, stores, InstantSource.system(), System::nanoTime, loop::wake);
         protocol = new StatusProtocol(host);
-        serving = protocol.serve(
-                dispatcher::statuses,
-                peer -> identity.member(peer)
-                        .filter(member -> !member.revoked() && member.access().compareTo(Access.READ_ONLY) >= 0)
-                        .isPresent());
+        serving = protocol.serve(dispatcher::statuses, identity);
     }
 
     private Duration pass() {

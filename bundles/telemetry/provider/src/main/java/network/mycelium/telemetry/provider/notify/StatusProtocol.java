@@ -3,12 +3,13 @@ package network.mycelium.telemetry.provider.notify;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.MessageCodec;
 import network.mycelium.libp2p.core.wire.RequestResponse;
+import network.mycelium.node.command.Access;
 import network.mycelium.support.protobuf.StrictParser;
 import network.mycelium.telemetry.core.wire.ChannelStatus;
 import network.mycelium.telemetry.core.wire.ChannelStatuses;
@@ -34,15 +35,13 @@ final class StatusProtocol {
     }
 
     /// @return closing it withdraws the protocol
-    AutoCloseable serve(Supplier<List<ChannelStatus>> statuses, Predicate<PeerId> admitted) {
+    AutoCloseable serve(Supplier<List<ChannelStatus>> statuses, NetworkIdentity identity) {
         var server = rpc.server((_, _) -> ChannelStatuses.newBuilder()
                         .addAllChannels(statuses.get())
                         .build())
                 .limitStreamsPerPeer(4);
         return host.handle(ID, stream -> {
-            if (!admitted.test(stream.peer())) {
-                throw new IOException("Reading the status of channels requires read-only access.");
-            }
+            identity.require(stream.peer(), Access.READ_ONLY);
             server.handle(stream);
         });
     }
