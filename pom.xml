@@ -78,6 +78,7 @@
     <module>bundles/shell/provider</module>
     <module>bundles/shell/ssh</module>
     <module>bundles/remote</module>
+    <module>bundles/http-api</module>
     <module>bundles/http</module>
     <module>bundles/dashboard</module>
     <module>bundles/trust/api</module>
@@ -97,6 +98,8 @@
     <module>bundles/telemetry/mqtt</module>
     <module>bundles/telemetry/mail</module>
     <module>bundles/telemetry/models</module>
+    <module>bundles/kubernetes/core</module>
+    <module>bundles/kubernetes/provider</module>
     <module>bundles/greeter/api</module>
     <module>bundles/greeter/provider</module>
     <module>itests/kit</module>

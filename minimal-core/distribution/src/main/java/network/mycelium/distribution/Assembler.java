@@ -27,6 +27,7 @@ public final class Assembler {
             "http",
             "ipfs",
             "jobs",
+            "kubernetes",
             "libp2p.mdns",
             "mail",
             "market",

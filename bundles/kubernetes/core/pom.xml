@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>network.mycelium</groupId><artifactId>mycelium</artifactId><version>0.1.0</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kubernetes.core</artifactId>
+  <name>Mycelium :: Kubernetes :: core</name>
+  <description>The objects of the Kubernetes API subset, their verbs, and their compilation into deployments.</description>
+  <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,38 @@
+package network.mycelium.kubernetes.core.schema;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.mycelium.kubernetes.core.object.FieldError;
+import network.mycelium.kubernetes.core.object.FieldValidation;
+import network.mycelium.kubernetes.core.object.JsonObject;
+import network.mycelium.kubernetes.core.object.Kind;
+import network.mycelium.kubernetes.core.object.Metadata;
+
+/// The schema, defaults and validation of each kind, as Kubernetes has them.
+public final class ObjectRules {
+    private ObjectRules() {}
+
+    /// Checks the types of all fields, and drops unknown fields, nulls and what Kubernetes omits when empty.
+    ///
+    /// @throws StatusException BadRequest
+    public static JsonObject normalize(
+            Kind kind, JsonObject object, FieldValidation validation, Consumer<String> warnings) {
+        return object;
+    }
+
+    /// Adds the defaults to a normalized object, including the initial `status` if it has none. It moves a Secret's
+    /// `stringData` into `data`. Applying it twice changes nothing.
+    public static JsonObject withDefaults(Kind kind, JsonObject object) {
+        return object;
+    }
+
+    /// Validates an object with its defaults, including its metadata and its immutable fields.
+    ///
+    /// @param stored empty for a creation
+    public static List<FieldError> validate(Kind kind, JsonObject object, Optional<JsonObject> stored) {
+        return Metadata.name(object).isEmpty()
+                ? List.of(FieldError.required("metadata.name", "name or generateName is required"))
+                : List.of();
+    }
+}

@@ -1,0 +1,2 @@
+/// What depends on the schemas of the kinds: decoding, defaults, validation, patches, tables and OpenAPI.
+package network.mycelium.kubernetes.core.schema;

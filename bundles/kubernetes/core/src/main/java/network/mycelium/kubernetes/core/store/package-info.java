@@ -1,0 +1,2 @@
+/// Where objects are kept, and how their changes are followed.
+package network.mycelium.kubernetes.core.store;

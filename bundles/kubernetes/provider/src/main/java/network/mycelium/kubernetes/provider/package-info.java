@@ -1,0 +1,2 @@
+/// The component `kubernetes`.
+package network.mycelium.kubernetes.provider;
