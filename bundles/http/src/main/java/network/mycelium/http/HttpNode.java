@@ -101,7 +101,7 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         return new WebServer(context, host, config.port(), tls(), config.max_connections(), access);
     }
 
-    private static InetAddress address(String host) throws IOException {
+    static InetAddress address(String host) throws IOException {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
@@ -113,13 +113,17 @@ public final class HttpNode implements HealthCheck, UnusableSettings {
         if (!config.tls()) {
             return Optional.empty();
         }
+        certificates = certificates(config, state);
+        return Optional.of(certificates.factory());
+    }
+
+    static Certificates certificates(HttpConfig config, Path state) throws IOException, GeneralSecurityException {
         if (config.certificate().isEmpty() != config.key().isEmpty()) {
             throw new IllegalArgumentException("set both certificate and key, or neither.");
         }
-        certificates = config.certificate().isEmpty()
+        return config.certificate().isEmpty()
                 ? Certificates.selfSigned(state, Clock.systemUTC())
                 : new Certificates(Path.of(config.certificate()), Path.of(config.key()));
-        return Optional.of(certificates.factory());
     }
 
     private String url() {

@@ -52,6 +52,7 @@ public final class Certificates implements AutoCloseable {
     private String seen;
     private volatile String fingerprint;
     private volatile X509Certificate used;
+    private volatile String chainPem;
     private volatile String problem;
 
     public Certificates(Path certificate, Path key) throws IOException, GeneralSecurityException {
@@ -65,7 +66,8 @@ public final class Certificates implements AutoCloseable {
     }
 
     /// The certificate and key in a directory, generated at first use.
-    public static Certificates selfSigned(Path folder, Clock clock) throws IOException, GeneralSecurityException {
+    public static synchronized Certificates selfSigned(Path folder, Clock clock)
+            throws IOException, GeneralSecurityException {
         Path certificate = folder.resolve("certificate.pem");
         Path key = folder.resolve("key.pem");
         if (!Files.exists(certificate) || !Files.exists(key)) {
@@ -85,6 +87,11 @@ public final class Certificates implements AutoCloseable {
 
     public SslContextFactory.Server factory() {
         return factory;
+    }
+
+    /// The chain in use.
+    String chainPem() {
+        return chainPem;
     }
 
     /// SHA-256 of the certificate, by which a caller may know it.
@@ -146,6 +153,11 @@ public final class Certificates implements AutoCloseable {
         store.load(null, null);
         store.setKeyEntry("server", own, PASSWORD.toCharArray(), chain.toArray(Certificate[]::new));
         used = chain.getFirst();
+        var text = new StringBuilder();
+        for (X509Certificate link : chain) {
+            text.append(pem("CERTIFICATE", link.getEncoded()));
+        }
+        chainPem = text.toString();
         fingerprint = HexFormat.ofDelimiter(":")
                 .withUpperCase()
                 .formatHex(MessageDigest.getInstance("SHA-256")

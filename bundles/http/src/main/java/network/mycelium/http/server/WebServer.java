@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.util.EnumSet;
 import java.util.Hashtable;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -71,25 +72,10 @@ public final class WebServer implements AutoCloseable {
             int maxConnections,
             Filter access)
             throws IOException {
-        JETTY.setLevel(Level.WARNING);
         requests = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("http request ", 1).factory());
-        var threads = new QueuedThreadPool(THREADS, 2);
-        threads.setName("http");
-        threads.setDaemon(true);
-        threads.setVirtualThreadsExecutor(requests);
-        server = new Server(threads, null, new ArrayByteBufferPool(0, 4096, 64 << 10, 256, MAX_POOLED, MAX_POOLED));
-        server.setStopTimeout(STOP_MILLIS);
-        server.setErrorHandler(new JsonErrors());
-        connector = new ServerConnector(server, 1, 1, factories(tls));
-        connector.setHost(host.getHostAddress());
-        connector.setPort(port);
-        connector.setIdleTimeout(IDLE_MILLIS);
-        connector.setReuseAddress(true);
-        server.addConnector(connector);
-        var limit = new NetworkConnectionLimit(maxConnections, server);
-        limit.setEndPointIdleTimeout(CROWDED_IDLE_MILLIS);
-        server.addBean(limit);
+        connector = connector(requests, host, port, factories(tls, HEADER_BYTES), maxConnections);
+        server = connector.getServer();
         deadline = new RequestDeadline(System::nanoTime);
         connector.addBean(deadline);
 
@@ -110,9 +96,32 @@ public final class WebServer implements AutoCloseable {
         start(servlets);
     }
 
-    private static ConnectionFactory[] factories(Optional<SslContextFactory.Server> tls) {
+    /// The only connector of a new server that has not started.
+    static ServerConnector connector(
+            Executor requests, InetAddress host, int port, ConnectionFactory[] factories, int maxConnections) {
+        JETTY.setLevel(Level.WARNING);
+        var threads = new QueuedThreadPool(THREADS, 2);
+        threads.setName("http");
+        threads.setDaemon(true);
+        threads.setVirtualThreadsExecutor(requests);
+        var server = new Server(threads, null, new ArrayByteBufferPool(0, 4096, 64 << 10, 256, MAX_POOLED, MAX_POOLED));
+        server.setStopTimeout(STOP_MILLIS);
+        server.setErrorHandler(new JsonErrors());
+        var connector = new ServerConnector(server, 1, 1, factories);
+        connector.setHost(host.getHostAddress());
+        connector.setPort(port);
+        connector.setIdleTimeout(IDLE_MILLIS);
+        connector.setReuseAddress(true);
+        server.addConnector(connector);
+        var limit = new NetworkConnectionLimit(maxConnections, server);
+        limit.setEndPointIdleTimeout(CROWDED_IDLE_MILLIS);
+        server.addBean(limit);
+        return connector;
+    }
+
+    static ConnectionFactory[] factories(Optional<SslContextFactory.Server> tls, int headerBytes) {
         var configuration = new HttpConfiguration();
-        configuration.setRequestHeaderSize(HEADER_BYTES);
+        configuration.setRequestHeaderSize(headerBytes);
         configuration.setResponseHeaderSize(HEADER_BYTES);
         configuration.setOutputBufferSize(OUTPUT_BYTES);
         configuration.setSendServerVersion(false);
@@ -143,7 +152,7 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private static String words(Throwable failure) {
+    static String words(Throwable failure) {
         Throwable cause = failure.getCause();
         return cause == null || cause.getMessage() == null
                 ? failure.getMessage()

@@ -229,7 +229,8 @@ public final class ObjectApi {
         return store.get(key).orElseThrow(() -> StatusException.notFound(key));
     }
 
-    private static void requireWritable(Kind kind) {
+    private void requireWritable(Kind kind) {
+        store.requireComplete(kind);
         if (kind.treatment() == Kind.Treatment.DERIVED) {
             throw StatusException.methodNotAllowed(
                     "%s are read-only: Mycelium derives them from the state of the network".formatted(kind.resource()));

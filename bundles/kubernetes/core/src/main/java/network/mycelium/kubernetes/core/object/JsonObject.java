@@ -234,6 +234,10 @@ public final class JsonObject extends AbstractMap<String, Object> {
         return Json.write(this);
     }
 
+    public void appendTo(StringBuilder text) {
+        text.append(this);
+    }
+
     public byte[] toBytes() {
         return toString().getBytes(UTF_8);
     }

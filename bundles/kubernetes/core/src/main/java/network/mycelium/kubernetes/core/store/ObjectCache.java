@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.kubernetes.core.object.JsonObject;
@@ -40,6 +41,7 @@ public final class ObjectCache implements ObjectView {
     private long historyStart;
 
     private volatile long revision;
+    private volatile long epoch;
 
     private record Recorded(ObjectChange change, int bytes) {}
 
@@ -130,13 +132,27 @@ public final class ObjectCache implements ObjectView {
     ///
     /// @return false after the timeout
     public boolean awaitRevision(long wanted, Duration timeout) throws InterruptedException {
+        return await(() -> revision >= wanted, timeout);
+    }
+
+    /// Counts the restarts of the history. A watch that began in an earlier epoch has missed changes.
+    public long epoch() {
+        return epoch;
+    }
+
+    /// Waits until the cache has passed a revision or left an epoch, or for the timeout.
+    public void awaitChange(long seen, long inEpoch, Duration timeout) throws InterruptedException {
+        await(() -> revision > seen || epoch != inEpoch, timeout);
+    }
+
+    private boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         lock.lock();
         try {
             long nanos = timeout.toNanos();
-            while (revision < wanted && nanos > 0) {
+            while (!condition.getAsBoolean() && nanos > 0) {
                 nanos = advanced.awaitNanos(nanos);
             }
-            return revision >= wanted;
+            return condition.getAsBoolean();
         } finally {
             lock.unlock();
         }
@@ -201,6 +217,7 @@ public final class ObjectCache implements ObjectView {
             history.clear();
             historyBytes = 0;
             historyStart = at;
+            epoch++;
             revision = at;
             advanced.signalAll();
             return null;

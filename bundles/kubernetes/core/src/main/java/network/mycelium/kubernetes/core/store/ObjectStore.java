@@ -2,6 +2,7 @@ package network.mycelium.kubernetes.core.store;
 
 import java.util.function.Consumer;
 import network.mycelium.kubernetes.core.object.JsonObject;
+import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.ObjectKey;
 
 /// The objects of the network. It stores what it is given: `ObjectApi` applies the rules for users, and
@@ -21,6 +22,11 @@ public interface ObjectStore extends ObjectView {
 
     /// @param version the `resourceVersion` that it deletes
     void remove(ObjectKey key, long version);
+
+    /// Checks that the view has all objects of a kind. Only operator nodes can decrypt Secrets.
+    ///
+    /// @throws StatusException Forbidden or ServiceUnavailable
+    default void requireComplete(Kind kind) {}
 
     /// Whether this node is an operator, so that its writes count.
     boolean isWritable();

@@ -1,0 +1,183 @@
+package network.mycelium.kubernetes.provider.node;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import network.mycelium.identity.Charters;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.SealedStatements;
+import network.mycelium.identity.Statements;
+import network.mycelium.kubernetes.core.api.GarbageCollector;
+import network.mycelium.kubernetes.core.object.StatusException;
+import network.mycelium.kubernetes.core.store.ControllerWrites;
+import network.mycelium.kubernetes.core.store.ObjectStore;
+import network.mycelium.kubernetes.provider.store.CharterAuthority;
+import network.mycelium.kubernetes.provider.store.SignedStore;
+import network.mycelium.kubernetes.provider.store.StoreFollower;
+import network.mycelium.kubernetes.provider.store.StoreRepair;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.spores.Coordination;
+import network.mycelium.spores.CoordinationException;
+import network.mycelium.storage.Log;
+import network.mycelium.storage.StorageException;
+import network.mycelium.storage.Stores;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Modified;
+import org.osgi.service.component.annotations.Reference;
+
+/// Runs the store while the node is in a network. It registers [ObjectStore] and [ControllerWrites] once it has read
+/// the objects.
+@Component(immediate = true, configurationPid = KubernetesConfig.PID, service = StoreComponent.class)
+public final class StoreComponent {
+    private static final Logger LOG = System.getLogger(StoreComponent.class.getName());
+    private static final String LOG_NAME = "objects";
+    private static final long LOG_QUOTA = 512L << 20;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofSeconds(30);
+    private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration COLLECT_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration COLLECT_SPACING = Duration.ofMillis(100);
+
+    final SignedStore store;
+    final StoreRepair repair;
+    final ControllerWrites writes;
+    private final BundleContext context;
+    private final Stores stores;
+    private final StoreFollower follower;
+    private final GarbageCollector collector;
+    private final ControlLoop following = ControlLoop.adaptive("kubernetes store", RETRY, this::follow);
+    private final ControlLoop repairing = ControlLoop.every("kubernetes repair", REPAIR_INTERVAL, this::repair);
+    private final ControlLoop collecting = ControlLoop.adaptive("kubernetes garbage collector", RETRY, this::collect);
+    private final List<ServiceRegistration<?>> registrations = new CopyOnWriteArrayList<>();
+    private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private volatile long maxBytes;
+    private volatile boolean loaded;
+
+    @Activate
+    public StoreComponent(
+            BundleContext context,
+            KubernetesConfig config,
+            @Reference Coordination coordination,
+            @Reference Envelopes envelopes,
+            @Reference NetworkIdentity identity,
+            @Reference Charters charters,
+            @Reference Statements statements,
+            @Reference SealedStatements sealed,
+            @Reference Stores stores) {
+        this.context = context;
+        this.stores = stores;
+        modified(config);
+        Clock clock = Clock.systemUTC();
+        var authority =
+                new CharterAuthority(identity.network().orElseThrow().id(), envelopes, charters, statements, sealed);
+        store = new SignedStore(
+                coordination, authority, stores.log(LOG_NAME, new Log.Options(LOG_QUOTA, true)), clock, () -> maxBytes);
+        follower = new StoreFollower(store);
+        repair = new StoreRepair(store);
+        writes = new ControllerWrites(store, clock, UUID::randomUUID);
+        collector = new GarbageCollector(store, writes, clock);
+        store.listen(change -> {
+            if (GarbageCollector.isRelevant(change)) {
+                collecting.wakeSpaced(COLLECT_SPACING);
+            }
+        });
+        following.start();
+        repairing.start();
+        collecting.start();
+    }
+
+    @Modified
+    void modified(KubernetesConfig config) {
+        maxBytes = (long) Math.clamp(config.max_mib(), 1, 48) << 20;
+    }
+
+    private Duration follow() {
+        try {
+            follower.step(POLL);
+        } catch (CoordinationException e) {
+            problems.put("store", "the primary spore (the Raft group) is unavailable: " + e.getMessage());
+            return RETRY;
+        }
+        problems.remove("store");
+        if (!loaded) {
+            loaded = true;
+            collecting.wake();
+        }
+        return Duration.ZERO;
+    }
+
+    private void repair() {
+        try {
+            repair.flush();
+            if (loaded) {
+                repair.pass();
+            }
+            problems.remove("repair");
+        } catch (CoordinationException | StatusException | StorageException e) {
+            problems.put("repair", e.getMessage());
+        }
+    }
+
+    /// It also registers the services, so that they appear with the system namespaces. The thread that follows the
+    /// store cannot do that, because a component that writes on activation would wait for it.
+    private Duration collect() {
+        if (!loaded) {
+            return RETRY;
+        }
+        try {
+            if (store.isWritable()) {
+                collector.pass();
+            }
+            problems.remove("collector");
+        } catch (StatusException e) {
+            problems.put("collector", e.getMessage());
+        }
+        if (registrations.isEmpty() && !collecting.isClosed()) {
+            // Controllers must not mistake an undecrypted Secret for a missing one.
+            repair();
+            registrations.add(context.registerService(ControllerWrites.class, writes, null));
+            registrations.add(context.registerService(ObjectStore.class, store, null));
+        }
+        return problems.containsKey("collector") ? RETRY : COLLECT_INTERVAL;
+    }
+
+    boolean isLoaded() {
+        return loaded;
+    }
+
+    /// Why the store is not up to date. The other loops fail too while the group is unavailable.
+    List<String> problems() {
+        return Optional.ofNullable(problems.get("store"))
+                .map(List::of)
+                .orElseGet(() -> problems.values().stream().distinct().toList());
+    }
+
+    @Deactivate
+    void close() throws InterruptedException {
+        collecting.cancel();
+        collecting.join(Coordination.TIMEOUT);
+        registrations.reversed().forEach(ServiceRegistration::unregister);
+        for (ControlLoop loop : List.of(repairing, following)) {
+            loop.cancel();
+            loop.join();
+        }
+        try {
+            repair.flush();
+        } catch (StorageException e) {
+            LOG.log(Level.WARNING, "the local copy of the Kubernetes objects is incomplete: {0}", e.getMessage());
+        }
+        stores.close(LOG_NAME);
+    }
+}

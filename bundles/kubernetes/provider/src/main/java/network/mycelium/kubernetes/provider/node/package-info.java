@@ -1,0 +1,2 @@
+/// The OSGi components and the commands of the API server.
+package network.mycelium.kubernetes.provider.node;
