@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -41,7 +42,7 @@ public final class ObjectCache implements ObjectView {
     private long historyStart;
 
     private volatile long revision;
-    private volatile long epoch;
+    private final AtomicLong epoch = new AtomicLong();
 
     private record Recorded(ObjectChange change, int bytes) {}
 
@@ -137,12 +138,12 @@ public final class ObjectCache implements ObjectView {
 
     /// Counts the restarts of the history. A watch that began in an earlier epoch has missed changes.
     public long epoch() {
-        return epoch;
+        return epoch.get();
     }
 
     /// Waits until the cache has passed a revision or left an epoch, or for the timeout.
     public void awaitChange(long seen, long inEpoch, Duration timeout) throws InterruptedException {
-        await(() -> revision > seen || epoch != inEpoch, timeout);
+        await(() -> revision > seen || epoch.get() != inEpoch, timeout);
     }
 
     private boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
@@ -217,7 +218,7 @@ public final class ObjectCache implements ObjectView {
             history.clear();
             historyBytes = 0;
             historyStart = at;
-            epoch++;
+            epoch.incrementAndGet();
             revision = at;
             advanced.signalAll();
             return null;
