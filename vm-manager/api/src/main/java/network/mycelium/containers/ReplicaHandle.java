@@ -11,8 +11,8 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /// The replica of a deployment on one node. Each call asks that node, and an interrupt ends it. Thread-safe.
 ///
-/// Another node requires that this node has standard access, and full access for `exec`, which it records in its audit
-/// log. A refusal is an [IOException], as is a node that is unreachable or has no such replica.
+/// Another node requires that this node has standard access, and full access for `exec`, `attach` and `forward`, which
+/// it records in its audit log. A refusal is an [IOException], as is a node that is unreachable or has no such replica.
 @ProviderType
 public interface ReplicaHandle {
     /// The caller's terminal.
@@ -52,4 +52,14 @@ public interface ReplicaHandle {
     /// @return the exit code
     int exec(List<String> command, InputStream in, OutputStream out, Terminal terminal)
             throws IOException, InterruptedException;
+
+    /// Attaches to the input and output of its program, until that exits. The deployment must have `input`. The end of
+    /// `in` does not close the program's input.
+    void attach(InputStream in, OutputStream out) throws IOException, InterruptedException;
+
+    /// Connects to a TCP port on the replica's loopback interface, whatever its `access`, and copies both directions
+    /// until the replica closes the connection. The end of `in` closes the sending direction.
+    ///
+    /// @param port 1 to 65535
+    void forward(int port, InputStream in, OutputStream out) throws IOException, InterruptedException;
 }

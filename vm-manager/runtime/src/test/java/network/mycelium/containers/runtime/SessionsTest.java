@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +18,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.containers.runtime.log.LogQuery;
 import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
+import network.mycelium.containers.runtime.session.LoopbackDialer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +56,29 @@ class SessionsTest {
             Lab.await("it was killed with its session", () -> container.usage().processes() == 1);
             container.stop();
             assertThrows(RuntimeFault.class, () -> container.exec(ExecSpec.of("id")));
+        }
+    }
+
+    @Test
+    void a_port_on_the_loopback_of_a_container_is_reached_and_never_that_of_the_host() throws Exception {
+        var lab = new Lab(folder);
+        try (var runtime = lab.runtime();
+                var ofHost = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Container container = runtime.start(lab.spec("web", "httpd -p 127.0.0.1:80 -h /etc; echo up; sleep 100")
+                    .build());
+            try (InputStream log = container.logs(LogQuery.ALL.following())) {
+                assertEquals("up", line(log));
+            }
+            Path namespace = Path.of("/proc", Long.toString(container.pid()), "ns/net");
+
+            try (Socket socket = LoopbackDialer.connect(namespace, 80).socket()) {
+                socket.getOutputStream().write("GET /group HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                assertEquals("HTTP/1.1 200 OK", line(socket.getInputStream()));
+            }
+            int port = ofHost.getLocalPort();
+            assertThrows(ConnectException.class, () -> LoopbackDialer.connect(namespace, port));
+            assertThrows(IOException.class, () -> LoopbackDialer.connect(folder.resolve("gone"), port));
+            assertThrows(IOException.class, () -> LoopbackDialer.connect(lab.layer.resolve("etc/group"), port));
         }
     }
 

@@ -24,6 +24,7 @@ import network.mycelium.containers.Deployments;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.manifest.ManifestDeployer;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.compose.InlineValues;
 import network.mycelium.containers.provider.compose.translate.VariableSealing;
@@ -48,6 +49,7 @@ import network.mycelium.node.command.UsageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
 
 /// `container:` commands that create, scale, list and remove deployments.
 @Component(service = CommandGroup.class)
@@ -65,6 +67,11 @@ public final class DeployCommands implements CommandGroup {
     private final ProjectCommands projects;
     private final Command deploy = declareDeploy();
     private final Command undeploy = declareUndeploy();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile ManifestDeployer manifestDeployer;
+
+    private final ManifestCommands manifests = new ManifestCommands(() -> Optional.ofNullable(manifestDeployer));
 
     @Activate
     public DeployCommands(
@@ -101,7 +108,7 @@ public final class DeployCommands implements CommandGroup {
                         Variables that look secret are stored as secrets.""")
                 .option(
                         "--dry-run",
-                        "Show which nodes would be chosen, or a Compose file's translation, and change nothing")
+                        "Show the chosen nodes, a Compose file's translation or the changes of manifests, and change nothing")
                 .option(
                         "--wait|--timeout DURATION",
                         duration(SECONDS).or("-1").orElse("5m"),
@@ -111,6 +118,7 @@ public final class DeployCommands implements CommandGroup {
                 .example("web --image nginx:1.27 --replicas 3 --port 80 --memory 512M --cpus 0.5")
                 .example("db --vm alpine-vm --disk 20G --ssh-key id_ed25519.pub")
                 .example("--file compose.yaml")
+                .example("--file manifests.yaml")
                 .runs((a, out) -> {
                     try {
                         return deploy(a, out);
@@ -126,7 +134,9 @@ public final class DeployCommands implements CommandGroup {
                 .details("Its volumes and disks are retained.")
                 .argument("[DEPLOYMENT]", "The deployment to remove")
                 .option("--file|-f FILE...", PATH, "Remove what `deploy` created from this file")
-                .option("--namespace|--project-name NAMESPACE", "Name of the Compose project")
+                .option(
+                        "--namespace|--project-name NAMESPACE",
+                        "Name of the Compose project, or namespace of the manifests")
                 .option("--env-file FILE...", PATH, "File of variables, in place of .env")
                 .option("--remove-orphans", "Also remove the services that the Compose files no longer have")
                 .usesKey()
@@ -211,6 +221,9 @@ public final class DeployCommands implements CommandGroup {
         if (a.has("--file")) {
             requireUnlimited(a);
             var files = new DeployFiles(a, deploy, sources);
+            if (files.isManifests()) {
+                return manifests.deploy(a, files, seconds, out);
+            }
             if (files.isCompose()) {
                 return projects.deploy(a, files, seconds, out);
             }
@@ -294,6 +307,9 @@ public final class DeployCommands implements CommandGroup {
         if (a.has("--file")) {
             requireUnlimited(a);
             var files = new DeployFiles(a, undeploy, sources);
+            if (files.isManifests()) {
+                return manifests.undeploy(a, files);
+            }
             return files.isCompose()
                     ? projects.undeploy(a, files, out)
                     : remove(DeploymentDirectives.instance(files.document(reader)));

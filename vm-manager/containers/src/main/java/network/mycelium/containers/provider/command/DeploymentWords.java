@@ -38,13 +38,13 @@ final class DeploymentWords {
                 .option(
                         "--file|-f FILE...",
                         PATH,
-                        "Compose file or its directory, or a deployment in YAML or JSON, in place of NAME")
+                        "Compose file, Kubernetes manifests, their directory, or a deployment in YAML or JSON, in place of NAME")
                 .option("--profile PROFILE...", "Also deploy the services of this Compose profile")
                 .option("--remove-orphans", "Undeploy the services that the Compose files no longer have")
                 .option(
                         "--namespace|--project-name NAMESPACE",
                         TEXT.orElse(Deployment.DEFAULT_NAMESPACE),
-                        "Namespace of the deployment, or name of the Compose project")
+                        "Namespace of the deployment or the manifests, or name of the Compose project")
                 .option("--replicas N", REPLICAS.orElse(1), "Number of replicas, or all for one on each eligible node")
                 .option("--singleton|--once", "Run at most one replica at any time; requires spores or validators")
                 .option("--port PORT[:TARGET][/udp]...", "Service port and container port. Default: the image's ports")

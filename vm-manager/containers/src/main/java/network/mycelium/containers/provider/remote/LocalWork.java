@@ -75,6 +75,10 @@ final class LocalWork {
             caller.out().write(TaskReport.of(container).toBytes());
             return 0;
         }
+        if (request.port() > 0) {
+            PortRelay.run(container, request.port(), caller);
+            return Request.FORWARDED;
+        }
         if (request.attach()) {
             return attach(container, caller);
         }

@@ -22,6 +22,7 @@ import network.mycelium.node.login.LoginPlace.Screen;
 /// @param attach whether the container's own program gets what is typed
 /// @param machine what is to be done with the virtual machine that the container is, as `snapshot NAME`; empty: nothing
 /// @param status whether its status and usage are wanted, as a [TaskReport]. An older node sends an empty log
+/// @param port of the container's loopback interface, to connect the streams to; 0 for none
 public record Request(
         String container,
         List<String> command,
@@ -31,7 +32,11 @@ public record Request(
         Optional<Screen> screen,
         boolean attach,
         List<String> machine,
-        boolean status) {
+        boolean status,
+        int port) {
+    /// The exit code after a forwarded connection. An older node sends an empty log, and 0.
+    public static final int FORWARDED = 2;
+
     /// Of a machine, without changing anything.
     private static final List<String> ASKED = List.of("snapshots", "copy");
 
@@ -40,35 +45,61 @@ public record Request(
     static final int MOST = 0xffff;
 
     public static Request logs(String container, int tail, Optional<Instant> since, boolean follow) {
-        return new Request(container, List.of(), tail, since, follow, Optional.empty(), false, List.of(), false);
+        return new Request(container, List.of(), tail, since, follow, Optional.empty(), false, List.of(), false, 0);
     }
 
     public static Request exec(String container, List<String> command, Optional<Screen> screen) {
-        return new Request(container, command, -1, Optional.empty(), false, screen, false, List.of(), false);
+        return new Request(container, command, -1, Optional.empty(), false, screen, false, List.of(), false, 0);
     }
 
     public static Request attach(String container) {
-        return new Request(container, List.of(), 0, Optional.empty(), true, Optional.empty(), true, List.of(), false);
+        return new Request(
+                container, List.of(), 0, Optional.empty(), true, Optional.empty(), true, List.of(), false, 0);
     }
 
     /// @param order its first word is that of the command, as `vm snapshot`
     public static Request machine(String deployment, List<String> order) {
-        return new Request(deployment, List.of(), 0, Optional.empty(), false, Optional.empty(), false, order, false);
+        return new Request(deployment, List.of(), 0, Optional.empty(), false, Optional.empty(), false, order, false, 0);
     }
 
     public static Request status(String container) {
-        return new Request(container, List.of(), 0, Optional.empty(), false, Optional.empty(), false, List.of(), true);
+        return new Request(
+                container, List.of(), 0, Optional.empty(), false, Optional.empty(), false, List.of(), true, 0);
+    }
+
+    public static Request forward(String container, int port) {
+        return new Request(
+                container,
+                List.of(),
+                0,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                false,
+                List.of(),
+                false,
+                checkedPort(port));
+    }
+
+    private static int checkedPort(long port) {
+        if (port < 1 || port > MOST) {
+            throw new IllegalArgumentException("Invalid port %d: expected 1 to %d.".formatted(port, MOST));
+        }
+        return (int) port;
     }
 
     /// Whether more is done than listened.
     boolean changes() {
-        return attach || isExec() || !machine.isEmpty() && !ASKED.contains(machine.getFirst());
+        return attach || port > 0 || isExec() || !machine.isEmpty() && !ASKED.contains(machine.getFirst());
     }
 
     /// What is done, for the record: never a program's words, which may be secret.
     String deed() {
         if (!machine.isEmpty()) {
             return "vm %s: %s".formatted(container, String.join(" ", machine));
+        }
+        if (port > 0) {
+            return "forward %s: port %d".formatted(container, port);
         }
         return attach ? "attach " + container : "exec %s: %s".formatted(container, command.getFirst());
     }
@@ -92,6 +123,9 @@ public record Request(
         }
         if (status) {
             fields.put("status", true);
+        }
+        if (port > 0) {
+            fields.put("port", port);
         }
         screen.ifPresent(there -> {
             fields.put("terminal", there.type());
@@ -120,7 +154,8 @@ public record Request(
                 screen(fields),
                 Boolean.TRUE.equals(fields.get("attach")),
                 fields.get("machine") instanceof List<?> order ? texts(order) : List.of(),
-                Boolean.TRUE.equals(fields.get("status")));
+                Boolean.TRUE.equals(fields.get("status")),
+                fields.get("port") instanceof Long port ? checkedPort(port) : 0);
     }
 
     private static List<String> texts(List<?> words) {

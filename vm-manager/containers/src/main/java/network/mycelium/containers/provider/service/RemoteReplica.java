@@ -81,6 +81,18 @@ record RemoteReplica(String name, String node, String container, Reach reach) im
         return Request.exec(container, List.copyOf(command), screen);
     }
 
+    @Override
+    public void attach(InputStream in, OutputStream out) throws IOException, InterruptedException {
+        run(Request.attach(container), new Streams(in, out, out, new Window()));
+    }
+
+    @Override
+    public void forward(int port, InputStream in, OutputStream out) throws IOException, InterruptedException {
+        if (run(Request.forward(container, port), new Streams(in, out, out, new Window())) != Request.FORWARDED) {
+            throw new IOException("The node of %s cannot forward ports. Upgrade it".formatted(name));
+        }
+    }
+
     private int run(Request request, Streams streams) throws IOException, InterruptedException {
         try {
             return reach.run(node, request, streams);

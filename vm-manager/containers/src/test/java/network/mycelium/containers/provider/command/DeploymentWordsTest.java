@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.component.director.file.FileDocumentReader;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
@@ -187,6 +188,44 @@ class DeploymentWordsTest {
         assertThatThrownBy(() -> fields(arguments(directory, line.split(" ", -1))))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | apiVersion: v1;kind: Pod
+            true  | # comment;---;kind: Pod;"apiVersion": v1;---;apiVersion: v1
+            true  | {"kind": "List", "apiVersion": "v1"}
+            true  | {"apiVersion": "v1"};{"apiVersion": "v1"}
+            true  | apiVersion: v1;kind: [unclosed
+            false | {"kind": "service", "name": "site", "labels": {"apiVersion": "2"}}
+            false | services:;  web:;    environment:;      apiVersion: v1
+            """)
+    void manifests_are_told_from_other_files(boolean expected, String lines, @TempDir Path directory)
+            throws IOException {
+        Files.writeString(directory.resolve("a.yaml"), "\uFEFF" + lines.replace(";", "\r\n"));
+        var files = new DeployFiles(arguments(directory, "-f", "a.yaml"), DEPLOY, new FileDocumentReader());
+
+        assertThat(files.isManifests()).isEqualTo(expected);
+    }
+
+    @Test
+    void a_directory_without_a_compose_file_stands_for_its_manifests(@TempDir Path directory) throws IOException {
+        var reader = new FileDocumentReader();
+        Path other = Files.writeString(directory.resolve("b.yml"), "# nothing yet");
+        assertThatThrownBy(() -> new DeployFiles(arguments(directory, "-f", "."), DEPLOY, reader))
+                .hasMessageContaining("has no compose.yaml and no Kubernetes manifests");
+
+        Path manifest = Files.writeString(directory.resolve("a.yaml"), "apiVersion: v1");
+        Files.writeString(directory.resolve("README.md"), "apiVersion: v1");
+        var files = new DeployFiles(arguments(directory, "-f", "."), DEPLOY, reader);
+
+        assertThat(files.texts().keySet())
+                .map(name -> Path.of(name).normalize())
+                .containsExactly(manifest, other);
+        assertThatThrownBy(() -> new ManifestCommands(Optional::empty).undeploy(arguments(directory), files))
+                .hasMessageContainingAll("a.yaml", "not loaded", "`network direct kubernetes`");
+        assertThatThrownBy(() -> new DeployFiles(arguments(directory, "-f", ".", "--profile", "a"), DEPLOY, reader))
+                .hasMessageContaining("cannot be combined with --profile");
     }
 
     @Test

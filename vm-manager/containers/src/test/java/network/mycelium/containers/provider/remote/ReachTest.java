@@ -257,6 +257,18 @@ class ReachTest {
     }
 
     @Test
+    void a_forwarded_port_requires_full_access_and_is_on_record() {
+        String node = there.id().toString();
+        assertThatThrownBy(() -> reach.run(node, Request.forward("db", 5432), Streams.to(out)))
+                .hasMessageContaining("There is no container db on this node");
+        access = Access.STANDARD;
+        assertThatThrownBy(() -> reach.run(node, Request.forward("web", 80), Streams.to(out)))
+                .hasMessageContaining("requires full access");
+        assertThat(record).extracting(Deed::details).containsExactly("forward db: port 5432");
+        assertThatThrownBy(() -> Request.forward("web", 65_536)).hasMessageContaining("Invalid port 65536");
+    }
+
+    @Test
     void who_may_not_and_what_is_not_there_is_said() {
         assertThatThrownBy(() -> run("db", Optional.empty(), InputStream.nullInputStream(), "ls"))
                 .isInstanceOf(RuntimeFault.class)
