@@ -10,6 +10,11 @@ import org.osgi.annotation.versioning.ProviderType;
 /// It never returns a value.
 @ProviderType
 public interface ContainerSecrets {
+    /// The size limit of a value. One above 32 KiB takes several statements.
+    ///
+    /// @since 1.1
+    int MAX_BYTES = 2 << 20;
+
     /// Each kind has its own names.
     enum Kind {
         /// For the field `secrets` of a deployment.
@@ -34,4 +39,9 @@ public interface ContainerSecrets {
     /// @return as [#put]
     /// @throws IdentityException if there is no such value, or this node may not sign the removal
     Statement remove(Kind kind, String name) throws IdentityException;
+
+    /// Whether exactly this value is in effect. False if this node cannot read it.
+    ///
+    /// @since 1.1
+    boolean matches(Kind kind, String name, byte[] value);
 }

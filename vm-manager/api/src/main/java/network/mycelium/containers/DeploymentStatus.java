@@ -26,4 +26,14 @@ public interface DeploymentStatus {
 
     /// Why replicas are missing or not ready; empty if there is no known reason.
     List<String> problems();
+
+    /// Its replicas on all nodes, by name. A job has none.
+    ///
+    /// @since 1.1
+    List<ReplicaStatus> replicas();
+
+    /// The specification that was signed last. It differs from [#document] after a rollback.
+    ///
+    /// @since 1.1
+    String signedDocument();
 }

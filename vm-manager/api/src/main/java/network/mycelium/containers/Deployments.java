@@ -53,4 +53,23 @@ public interface Deployments {
     /// @throws IllegalArgumentException if there is no such deployment
     /// @throws RefusedException if this node may not sign the removal
     Optional<String> delete(String name) throws RefusedException;
+
+    /// Checks a whole specification against the rules of its fields and its namespace. It uses no network, so it does
+    /// not check the image.
+    ///
+    /// @throws IllegalArgumentException if [#apply] would refuse it
+    /// @since 1.1
+    void validate(String document);
+
+    /// The service address that a deployment has, or that it would get now.
+    ///
+    /// @since 1.1
+    String addressOf(String name);
+
+    /// The last ten runs of a job, oldest first.
+    ///
+    /// @throws IllegalArgumentException if there is no such deployment
+    /// @throws IOException if the Raft store is unavailable
+    /// @since 1.1
+    List<JobRunStatus> runs(String name) throws IOException;
 }

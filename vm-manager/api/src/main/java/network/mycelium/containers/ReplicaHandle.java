@@ -62,4 +62,10 @@ public interface ReplicaHandle {
     ///
     /// @param port 1 to 65535
     void forward(int port, InputStream in, OutputStream out) throws IOException, InterruptedException;
+
+    /// Replaces its containers by new ones, and returns before these start. It kills the container of a job, which
+    /// counts as a failure. Another node requires full access.
+    ///
+    /// @since 1.1
+    void restart() throws IOException, InterruptedException;
 }

@@ -10,5 +10,6 @@ public interface Replicas {
     ///
     /// @param selector `DEPLOYMENT`, or `DEPLOYMENT/REPLICA` with a replica's name, number or node
     /// @return empty if there is none
+    /// @throws java.io.UncheckedIOException for an attempt of a job, if the Raft store is unavailable
     List<ReplicaHandle> find(String selector);
 }

@@ -32,6 +32,7 @@ import network.mycelium.containers.runtime.Runtime;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.files.BackupMarks;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.SealedStatements;
@@ -292,6 +293,11 @@ public final class Engine {
     /// This node, as replicas name it.
     public String node() {
         return node;
+    }
+
+    /// This node's name in the network.
+    public String nodeName() {
+        return identity.member(PeerId.parse(node)).map(Member::name).orElse(node);
     }
 
     public String domain() {

@@ -54,6 +54,7 @@ public record Deployment(
         Access access,
         Security security,
         Pod pod,
+        ReplicaSetup setup,
         Optional<Machine> machine,
         Driver driver,
         Map<String, String> labels) {
@@ -126,7 +127,8 @@ public record Deployment(
         // The ID of a container is a hash of this list, so a built-in driver adds nothing to it.
         List<Object> driven = driver.isBuiltIn() ? parts : List.of(parts, driver);
         List<Object> granted = placement.grant().isEmpty() ? driven : List.of(driven, placement.grant());
-        return job.isEmpty() ? granted : List.of(granted, job.get());
+        List<Object> prepared = setup.equals(ReplicaSetup.NONE) ? granted : List.of(granted, setup);
+        return job.isEmpty() ? prepared : List.of(prepared, job.get());
     }
 
     /// The DNS name and host name of a replica. Two revisions that run side by side have different replica names.
@@ -135,7 +137,8 @@ public record Deployment(
             case ROLLING -> "-" + (replication.stateful() ? number - 1 : number);
             case BLUE_GREEN -> "-%d-r%d".formatted(number, revision);
         };
-        return name.substring(0, Math.min(name.length(), MAX_LABEL - end.length())) + end;
+        String start = setup.replicaName().isEmpty() ? name : setup.replicaName();
+        return start.substring(0, Math.min(start.length(), MAX_LABEL - end.length())) + end;
     }
 
     /// What a node reserves for one replica, with its init containers and sidecars.

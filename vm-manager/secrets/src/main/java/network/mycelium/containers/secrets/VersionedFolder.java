@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /// A directory whose files are replaced atomically: a reader sees one version, even if this process is killed
 /// meanwhile.
@@ -47,23 +49,41 @@ final class VersionedFolder {
         if (isSame(files)) {
             return false;
         }
+        replaceTree(files.keySet(), version -> {
+            for (var file : files.entrySet()) {
+                open(Files.write(version.resolve(file.getKey()), file.getValue()), "r--r--r--");
+            }
+        });
+        return true;
+    }
+
+    /// Writes the files of a new version into an empty directory.
+    interface Content {
+        void write(Path version) throws IOException;
+    }
+
+    /// @param paths of the files that `content` writes
+    void replaceTree(Set<String> paths, Content content) throws IOException {
         Path version = Files.createDirectory(folder.resolve(VERSION + UUID.randomUUID()));
         open(version, "rwxr-xr-x");
-        for (var file : files.entrySet()) {
-            open(Files.write(version.resolve(file.getKey()), file.getValue()), "r--r--r--");
+        try {
+            content.write(version);
+        } catch (IOException e) {
+            delete(version);
+            throw e;
         }
         Path next = folder.resolve(NEXT);
         Files.deleteIfExists(next);
         Files.createSymbolicLink(next, version.getFileName());
         Files.move(next, folder.resolve(PRESENT), StandardCopyOption.ATOMIC_MOVE);
-        for (String name : files.keySet()) {
+        Set<String> names = paths.stream().map(path -> path.split("/", 2)[0]).collect(Collectors.toSet());
+        for (String name : names) {
             Path link = folder.resolve(name);
             if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createSymbolicLink(link, Path.of(PRESENT, name));
             }
         }
-        clean(files, version);
-        return true;
+        clean(names, version);
     }
 
     private boolean isSame(Map<String, byte[]> files) throws IOException {
@@ -86,7 +106,7 @@ final class VersionedFolder {
     }
 
     /// Also of versions that were begun and never taken.
-    private void clean(Map<String, byte[]> files, Path version) throws IOException {
+    private void clean(Set<String> names, Path version) throws IOException {
         List<Path> there;
         try (var all = Files.list(folder)) {
             there = all.toList();
@@ -94,7 +114,7 @@ final class VersionedFolder {
         for (Path path : there) {
             String name = path.getFileName().toString();
             boolean old = name.startsWith(VERSION) && !path.equals(version);
-            if (old || !name.startsWith("..") && !files.containsKey(name)) {
+            if (old || !name.startsWith("..") && !names.contains(name)) {
                 delete(path);
             }
         }

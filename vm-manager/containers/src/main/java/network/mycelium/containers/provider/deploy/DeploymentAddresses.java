@@ -23,6 +23,16 @@ record DeploymentAddresses(ServiceAddresses range, Supplier<List<Deployment>> de
         return range.choose(deployment.key(), taken());
     }
 
+    /// The address that a deployment has, or would get.
+    String of(String instance) {
+        return deployed.get().stream()
+                .filter(each -> each.instance().equals(instance))
+                .map(Deployment::address)
+                .findFirst()
+                .orElseGet(() -> range.choose(
+                        instance.contains(".") ? instance : instance + "." + Deployment.DEFAULT_NAMESPACE, taken()));
+    }
+
     /// The document with an address for each replica.
     ///
     /// @param before the deployment that it replaces

@@ -195,6 +195,11 @@ public final class DeploymentDirectives {
         return merged;
     }
 
+    /// The service address that a deployment has, or would get.
+    public String address(String instance) {
+        return addresses().of(instance);
+    }
+
     private DeploymentAddresses addresses() {
         return new DeploymentAddresses(
                 addresses,

@@ -106,6 +106,7 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         ExposedPorts.apply(fields, image.config().ports());
         fields.remove(Document.IMAGE_VOLUMES);
         if (!image.config().volumes().isEmpty()
+                && !document.deployment().setup().ignoreImageVolumes()
                 && document.deployment().machine().isEmpty()) {
             fields.put(
                     Document.IMAGE_VOLUMES,

@@ -6,9 +6,12 @@ import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import network.mycelium.component.InstanceHealth;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
@@ -33,6 +36,7 @@ import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.oci.InitProgram;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.identity.IdentityException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -87,7 +91,8 @@ public final class ContainerDriver implements RuntimeDriver {
             LocalImage image = images.get(deployment.image());
             String id = Specs.id(deployment, number);
             Held held = ends.add(context.interruptibly(() -> hold(deployment, image.layers())));
-            Handed handed = ends.add(values.hand(deployment, id, changed));
+            VolumeGroups.grant(deployment, held.mounts());
+            Handed handed = ends.add(hand(deployment, id, changed));
             Attachment place = ends.add(parts.network()
                     .attach(id, ServiceAddresses.ofReplica(deployment, number).map(InetAddress::ofLiteral)));
             ReplicaFiles files = ends.add(ReplicaFiles.of(engine.home(), id));
@@ -100,14 +105,24 @@ public final class ContainerDriver implements RuntimeDriver {
                     engine.node(),
                     place.namespace(),
                     handed.environment(),
-                    mounts.main(),
-                    claims.fenceFile(deployment));
-            ContainerSpec main = Specs.of(deployment, document, image.config(), image.layers(), around);
+                    List.of(),
+                    claims.fenceFile(deployment),
+                    Map.of());
+            ContainerSpec main = Specs.of(
+                    deployment,
+                    document,
+                    image.config(),
+                    image.layers(),
+                    with(deployment, around, mounts.main(), handed.projected("")));
             List<ContainerSpec> companions = new ArrayList<>();
             for (Companion each : deployment.pod().companions()) {
                 LocalImage own = images.get(each.image());
-                companions.add(
-                        Specs.of(deployment, each, own.config(), own.layers(), around.with(mounts.of(each.mounts()))));
+                companions.add(Specs.of(
+                        deployment,
+                        each,
+                        own.config(),
+                        own.layers(),
+                        with(deployment, around, mounts.of(each.mounts()), handed.projected(each.name()))));
             }
             Container container = companions.isEmpty()
                     ? start(parts, main)
@@ -121,6 +136,30 @@ public final class ContainerDriver implements RuntimeDriver {
                 ends.close();
             }
         }
+    }
+
+    /// A projection is signed just before its deployment, and may arrive after it.
+    private Handed hand(Deployment deployment, String id, GivenChanges changed)
+            throws IdentityException, IOException, WaitingException {
+        try {
+            return values.hand(deployment, id, changed);
+        } catch (IdentityException e) {
+            if (e.kind() == IdentityException.Kind.NOT_FOUND
+                    && !deployment.setup().projections().isEmpty()) {
+                throw new WaitingException(InstanceHealth.State.STARTING, e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    /// The surroundings of one container. Parents are mounted first, so that no mount hides another.
+    private Specs.Surroundings with(
+            Deployment deployment, Specs.Surroundings around, List<Mount> mounts, Handed.Projected projected) {
+        return around.with(
+                Stream.concat(mounts.stream(), projected.mounts().stream())
+                        .sorted(Comparator.comparingInt(mount -> mount.target().split("/+").length))
+                        .toList(),
+                Specs.projected(deployment, around.number(), engine.nodeName(), projected.variables()));
     }
 
     private record LocalImage(ImageConfig config, List<Path> layers) {}

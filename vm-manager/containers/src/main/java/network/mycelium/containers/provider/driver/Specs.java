@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Program;
+import network.mycelium.containers.core.ReplicaSetup;
 import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.core.Sandbox;
 import network.mycelium.containers.core.ServiceAddresses;
@@ -58,6 +59,7 @@ public final class Specs {
     ///
     /// @param address of this container
     /// @param given variables and files that are not in the document
+    /// @param projected the variables of this container's projections
     record Surroundings(
             int number,
             InetAddress address,
@@ -65,9 +67,10 @@ public final class Specs {
             Path namespace,
             Map<String, String> given,
             List<Mount> mounts,
-            Optional<Path> fence) {
-        Surroundings with(List<Mount> others) {
-            return new Surroundings(number, address, node, namespace, given, others, fence);
+            Optional<Path> fence,
+            Map<String, String> projected) {
+        Surroundings with(List<Mount> others, Map<String, String> variables) {
+            return new Surroundings(number, address, node, namespace, given, others, fence, variables);
         }
     }
 
@@ -111,11 +114,11 @@ public final class Specs {
             ImageConfig image,
             List<Path> layers,
             Surroundings around) {
-        var spec = ContainerSpec.of(id, layers, command(program, image))
+        var spec = ContainerSpec.of(id, layers, command(expanded(deployment, program, around), image))
                 .hostname(hostname(deployment, around.number()))
                 .environment(environment(deployment, program, image, around))
                 .directory(otherwise(program.directory(), image.directory()))
-                .user(otherwise(program.user(), image.user()))
+                .user(user(deployment.setup(), otherwise(program.user(), image.user())))
                 .mounts(around.mounts())
                 .networkNamespace(around.namespace())
                 .security(security(deployment.security(), deployment.pod().sandbox()))
@@ -124,6 +127,49 @@ public final class Specs {
                         Duration.ofSeconds(program.stopSeconds()));
         around.fence().ifPresent(spec::fenceFile);
         return program.input() ? spec.input() : spec;
+    }
+
+    private static Program expanded(Deployment deployment, Program program, Surroundings around) {
+        if (!deployment.setup().expandVariables()) {
+            return program;
+        }
+        var expansion = new VariableExpansion(around.projected());
+        return new Program(
+                program.command().stream().map(expansion::of).toList(),
+                program.arguments().stream().map(expansion::of).toList(),
+                program.environment(),
+                program.directory(),
+                program.user(),
+                program.stopSignal(),
+                program.stopSeconds(),
+                program.input());
+    }
+
+    /// The values of a container's projected variables, which may refer to what only its node knows.
+    static Map<String, String> projected(
+            Deployment deployment, int number, String node, Map<String, String> templates) {
+        if (!deployment.setup().expandVariables()) {
+            return templates;
+        }
+        Map<String, String> known = new HashMap<>(deployment.program().environment());
+        known.put("MYCELIUM_REPLICA", deployment.replicaName(number));
+        known.put("MYCELIUM_NODE_NAME", node);
+        known.put(
+                "MYCELIUM_ADDRESS",
+                ServiceAddresses.ofReplica(deployment, number).orElse(""));
+        return new VariableExpansion(known).ofValues(templates);
+    }
+
+    /// A name could stand for 0, so only a number proves that a user is not root.
+    private static String user(ReplicaSetup setup, String user) {
+        if (setup.nonRoot() && !user.matches("[1-9]\\d*(:.*)?")) {
+            throw new IllegalArgumentException(
+                    "it must not run as root, so it requires a numeric user other than 0, not \"%s\""
+                            .formatted(otherwise(user, "root")));
+        }
+        return Stream.concat(setup.fsGroup().stream(), setup.groups().stream())
+                .map(group -> "+" + group)
+                .reduce(user, String::concat);
     }
 
     static String hostname(Deployment deployment, int number) {
@@ -170,6 +216,7 @@ public final class Specs {
                 .ifPresent(address -> environment.put("MYCELIUM_ADDRESS", address));
         environment.putAll(program.environment());
         environment.putAll(around.given());
+        environment.putAll(around.projected());
         return environment;
     }
 

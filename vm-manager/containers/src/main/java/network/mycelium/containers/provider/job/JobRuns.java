@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.job;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.RefusedException;
+import network.mycelium.containers.JobRunStatus;
+import network.mycelium.containers.JobRunStatus.State;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Job;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
@@ -150,6 +153,46 @@ public final class JobRuns {
                                 run.failures()))
                 .orElse("The run has not started.");
         return (state + " " + problems(job, director.nodes())).strip();
+    }
+
+    /// The last runs of a job, oldest first.
+    ///
+    /// @throws IOException if the Raft store is unavailable
+    public List<JobRunStatus> runs(Deployment job) throws IOException {
+        try {
+            return store.read(job).job().runs().stream().map(JobRuns::status).toList();
+        } catch (CoordinationException e) {
+            throw new IOException(JobStore.problem(e), e);
+        }
+    }
+
+    private static JobRunStatus status(JobRun run) {
+        return new JobRunStatus(
+                run.number(),
+                run.revision(),
+                run.status() == JobRun.Status.REPLACED
+                        ? State.ABORTED
+                        : State.valueOf(run.status().name()),
+                run.started(),
+                run.isRunning() ? Optional.empty() : Optional.of(run.ended()),
+                run.done().size(),
+                run.failures(),
+                run.reason(),
+                run.attempts().stream()
+                        .map(each -> new JobRunStatus.Attempt(
+                                each.id(),
+                                each.node(),
+                                each.status() == Attempt.Status.LOST
+                                        ? State.ABORTED
+                                        : State.valueOf(each.status().name()),
+                                each.exit(),
+                                each.reason()))
+                        .toList());
+    }
+
+    /// The name by which an attempt's node finds its container or its log.
+    public static String containerName(Deployment job, long attempt) {
+        return JobLogs.name(job, attempt);
     }
 
     /// What the nodes report.

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
+import network.mycelium.containers.core.ReplicaSetup.Projection;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.support.json.Fields;
@@ -65,8 +66,15 @@ public record NamespaceScope(List<String> namespaces) {
                             .formatted(wanted.namespace(), wanted.namespace()));
         }
         wanted.dependsOn().forEach(dependency -> require(dependency.instance()));
-        requireOwn("secrets", wanted, before, Deployment::secrets);
-        requireOwn("config", wanted, before, Deployment::config);
+        requireOwn("secrets", wanted, before, each -> names(each.secrets()));
+        requireOwn(
+                "setup.projections",
+                wanted,
+                before,
+                each -> each.setup().projections().stream()
+                        .map(Projection::secret)
+                        .toList());
+        requireOwn("config", wanted, before, each -> names(each.config()));
         List<String> known = before.stream().flatMap(NamespaceScope::published).toList();
         if (!published(wanted).allMatch(known::contains)) {
             throw new IllegalArgumentException("ports: only an operator can publish a port on the nodes.");
@@ -93,19 +101,18 @@ public record NamespaceScope(List<String> namespaces) {
     }
 
     private static void requireOwn(
-            String field,
-            Deployment wanted,
-            Optional<Deployment> before,
-            Function<Deployment, List<Deployment.Given>> values) {
-        List<String> known = before.map(values).orElse(List.of()).stream()
-                .map(Deployment.Given::name)
-                .toList();
-        for (Deployment.Given value : values.apply(wanted)) {
-            if (!known.contains(value.name()) && !isOwn(value.name(), wanted.namespace())) {
+            String field, Deployment wanted, Optional<Deployment> before, Function<Deployment, List<String>> values) {
+        List<String> known = before.map(values).orElse(List.of());
+        for (String value : values.apply(wanted)) {
+            if (!known.contains(value) && !isOwn(value, wanted.namespace())) {
                 throw new IllegalArgumentException(
                         "%s: only an operator can add %s, because its name does not begin with \"%s.\"."
-                                .formatted(field, value.name(), wanted.namespace()));
+                                .formatted(field, value, wanted.namespace()));
             }
         }
+    }
+
+    private static List<String> names(List<Deployment.Given> values) {
+        return values.stream().map(Deployment.Given::name).toList();
     }
 }

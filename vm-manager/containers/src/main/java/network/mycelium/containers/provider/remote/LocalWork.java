@@ -40,6 +40,9 @@ final class LocalWork {
     /// @throws RuntimeFault with what was wrong, for people
     static int run(LocalContainers replicas, LocalMachines machines, Request request, Streams caller)
             throws RuntimeFault, IOException, InterruptedException {
+        if (request.isRestart()) {
+            return restart(replicas, request.container());
+        }
         var containers = new CompanionLookup(replicas);
         if (containers.lacks(request.container())) {
             throw new RuntimeFault("%s is neither an init container nor a sidecar. See `container list`"
@@ -101,6 +104,13 @@ final class LocalWork {
             input.interrupt();
             return code;
         }
+    }
+
+    private static int restart(LocalContainers replicas, String name) throws RuntimeFault {
+        if (!replicas.replace(name)) {
+            throw new RuntimeFault("There is no container %s on this node. See `container list`".formatted(name));
+        }
+        return 0;
     }
 
     /// Reads a container's log as it comes, and those of all that take its place here.

@@ -40,6 +40,8 @@ public record Request(
     /// Of a machine, without changing anything.
     private static final List<String> ASKED = List.of("snapshots", "copy");
 
+    private static final List<String> RESTART = List.of("restart-replica");
+
     static final int MAX = 64 << 10;
     /// Columns and rows.
     static final int MOST = 0xffff;
@@ -60,6 +62,15 @@ public record Request(
     /// @param order its first word is that of the command, as `vm snapshot`
     public static Request machine(String deployment, List<String> order) {
         return new Request(deployment, List.of(), 0, Optional.empty(), false, Optional.empty(), false, order, false, 0);
+    }
+
+    /// It travels as an order, which an older node refuses.
+    public static Request restart(String container) {
+        return machine(container, RESTART);
+    }
+
+    boolean isRestart() {
+        return machine.equals(RESTART);
     }
 
     public static Request status(String container) {
@@ -95,6 +106,9 @@ public record Request(
 
     /// What is done, for the record: never a program's words, which may be secret.
     String deed() {
+        if (isRestart()) {
+            return "restart " + container;
+        }
         if (!machine.isEmpty()) {
             return "vm %s: %s".formatted(container, String.join(" ", machine));
         }

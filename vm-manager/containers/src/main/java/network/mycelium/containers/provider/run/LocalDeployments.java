@@ -241,6 +241,13 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     }
 
     @Override
+    public boolean replace(String name) {
+        Optional<Container> attempt = jobs.find(name);
+        attempt.ifPresent(Container::kill);
+        return attempt.isPresent() || restart(name, false);
+    }
+
+    @Override
     public String component() {
         return "containers";
     }

@@ -73,7 +73,9 @@ public final class GivenValues {
     /// @throws IOException if there is no memory for it
     public Handed hand(Deployment deployment, String container, Consumer<Handed.Change> changed)
             throws IdentityException, IOException {
-        if (deployment.config().isEmpty() && deployment.secrets().isEmpty()) {
+        if (deployment.config().isEmpty()
+                && deployment.secrets().isEmpty()
+                && deployment.setup().projections().isEmpty()) {
             return Nothing.GIVEN;
         }
         Path folder = memory().resolve(container);

@@ -15,6 +15,14 @@ public interface Handed extends AutoCloseable {
         TO_RESTART
     }
 
+    /// What the projections give one container.
+    record Projected(Map<String, String> variables, List<Mount> mounts) {}
+
+    /// @param container the name of an init container or a sidecar; empty for the main container
+    default Projected projected(String container) {
+        return new Projected(Map.of(), List.of());
+    }
+
     List<Mount> mounts();
 
     /// Variables. Secrets may be among them: show them to nobody.

@@ -22,7 +22,8 @@ final class HandedValues implements Handed {
     private static final Logger LOG = System.getLogger(HandedValues.class.getName());
 
     private final Deployment deployment;
-    private final SealedStatements sealed;
+    private final LargeValues values;
+    private final ProjectedValues projected;
     private final GivenFiles files;
     private final Consumer<Change> changed;
     private final Runnable onClose;
@@ -34,15 +35,18 @@ final class HandedValues implements Handed {
     HandedValues(
             Deployment deployment, SealedStatements sealed, Path folder, Consumer<Change> changed, Runnable onClose) {
         this.deployment = deployment;
-        this.sealed = sealed;
+        this.values = new LargeValues(sealed);
+        this.projected = new ProjectedValues(deployment.setup(), values, folder);
         this.files = new GivenFiles(folder);
         this.changed = changed;
         this.onClose = onClose;
     }
 
     boolean uses(String kind, String key) {
-        return (kind.equals(SealedStatements.SECRET) ? deployment.secrets() : deployment.config())
-                .stream().anyMatch(given -> given.name().equals(key));
+        String name = LargeValues.nameOf(key);
+        List<Given> all = kind.equals(SealedStatements.SECRET) ? deployment.secrets() : deployment.config();
+        return projected.uses(name)
+                || all.stream().anyMatch(given -> given.name().equals(name));
     }
 
     /// Before the container starts.
@@ -80,6 +84,7 @@ final class HandedValues implements Handed {
     }
 
     private GivenFiles.Change take() throws IOException, IdentityException {
+        projected.take();
         Map<String, byte[]> contents = new HashMap<>();
         Map<String, String> variables = new HashMap<>();
         take(SealedStatements.CONFIG, deployment.config(), contents, variables);
@@ -96,7 +101,7 @@ final class HandedValues implements Handed {
     private void take(String kind, List<Given> all, Map<String, byte[]> contents, Map<String, String> variables)
             throws IdentityException {
         for (Given given : all) {
-            byte[] value = sealed.read(kind, given.name());
+            byte[] value = values.read(kind, given.name());
             if (given.variable().isEmpty()) {
                 contents.put(given.file(), value);
             } else {
@@ -104,6 +109,11 @@ final class HandedValues implements Handed {
                 variables.put(given.variable(), new String(value, StandardCharsets.UTF_8).replaceAll("\\n+$", ""));
             }
         }
+    }
+
+    @Override
+    public synchronized Projected projected(String container) {
+        return projected.of(container);
     }
 
     @Override

@@ -71,7 +71,8 @@ public final class SecretCommands implements CommandGroup {
                                         .argument("NAME", "The value to print")
                                         .example("site.conf")
                                         .runs(a -> new String(
-                                                store().read(CONFIG, a.text("NAME")), StandardCharsets.UTF_8)))
+                                                new LargeValues(store()).read(CONFIG, a.text("NAME")),
+                                                StandardCharsets.UTF_8)))
                                 .subcommand(removeCommand(CONFIG, "Remove a configuration value"))
                                 .usesKey()
                                 .localOnly()
@@ -116,6 +117,9 @@ public final class SecretCommands implements CommandGroup {
     private static Table list(SealedStatements sealed, String kind) throws IdentityException {
         Table table = Table.of("name", "version", "set", "readers", "known to former readers");
         for (Statement statement : sealed.of(kind)) {
+            if (LargeValues.isPart(statement.key())) {
+                continue;
+            }
             table.row(
                     statement.key(),
                     statement.sequence(),

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.secret;
 
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.regex.Pattern;
 import network.mycelium.containers.ContainerSecrets;
@@ -44,17 +45,29 @@ public final class SecretService implements ContainerSecrets {
 
     @Override
     public List<String> names(Kind kind) {
-        return sealed.of(statement(kind)).stream().map(Statement::key).toList();
+        return sealed.of(statement(kind)).stream()
+                .map(Statement::key)
+                .filter(key -> !LargeValues.isPart(key))
+                .toList();
     }
 
     @Override
     public Statement put(Kind kind, String name, byte[] value, Readers readers) throws IdentityException {
         checkName(name);
-        return sealed.publish(statement(kind), name, value, readers);
+        return new LargeValues(sealed).publish(statement(kind), name, value, readers);
     }
 
     @Override
     public Statement remove(Kind kind, String name) throws IdentityException {
-        return sealed.withdraw(statement(kind), name);
+        return new LargeValues(sealed).withdraw(statement(kind), name);
+    }
+
+    @Override
+    public boolean matches(Kind kind, String name, byte[] value) {
+        try {
+            return MessageDigest.isEqual(new LargeValues(sealed).read(statement(kind), name), value);
+        } catch (IdentityException _) {
+            return false;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.service;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,12 @@ import network.mycelium.containers.DeploymentListener;
 import network.mycelium.containers.DeploymentRequest;
 import network.mycelium.containers.DeploymentStatus;
 import network.mycelium.containers.Deployments;
+import network.mycelium.containers.JobRunStatus;
+import network.mycelium.containers.ReplicaStatus;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.DocumentAdmission;
@@ -30,6 +34,7 @@ import network.mycelium.containers.provider.deploy.ImagePinning;
 import network.mycelium.containers.provider.deploy.MachineChanges;
 import network.mycelium.containers.provider.deploy.ReportedProblems;
 import network.mycelium.containers.provider.deploy.RolloutWait;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.image.ImageHolders;
 import network.mycelium.containers.provider.job.JobRuns;
 import network.mycelium.containers.provider.serve.Services;
@@ -142,13 +147,17 @@ public final class DeploymentService implements Deployments {
             throws IOException {
         Document document = directives.changed(fields, !request.isPatch());
         document = directives.changed(admission.withDefaults(document.fields()), true);
+        requireKnown(document);
+        Document pinned = pinning.pinned(document, fields.containsKey("image"));
+        admission.check(pinned.deployment());
+        return pinned;
+    }
+
+    private static void requireKnown(Document document) {
         if (!document.unknown().isEmpty()) {
             throw new IllegalArgumentException("Unknown deployment fields: %s. See docs/containers.md."
                     .formatted(String.join(", ", document.unknown())));
         }
-        Document pinned = pinning.pinned(document, fields.containsKey("image"));
-        admission.check(pinned.deployment());
-        return pinned;
     }
 
     @Override
@@ -215,7 +224,36 @@ public final class DeploymentService implements Deployments {
                         ? director.placement(directive).size()
                         : deployment.replicas(),
                 (int) ready,
-                ReportedProblems.of(director, directive, nodes));
+                ReportedProblems.of(director, directive, nodes),
+                services.of(deployment).filter(ServiceView::ownsReplicas).stream()
+                        .flatMap(view -> view.replicas().stream())
+                        .map(replica -> new ReplicaStatus(
+                                replica.name(),
+                                replica.node(),
+                                replica.address()
+                                        .map(InetAddress::getHostAddress)
+                                        .orElse(""),
+                                replica.serving(),
+                                replica.revision()))
+                        .toList(),
+                Directed.document(directive).orElseThrow());
+    }
+
+    @Override
+    public void validate(String document) {
+        Document wanted = Document.of(admission.withDefaults(Document.fieldsOf(document)));
+        requireKnown(wanted);
+        admission.check(wanted.deployment());
+    }
+
+    @Override
+    public String addressOf(String name) {
+        return directives.address(name);
+    }
+
+    @Override
+    public List<JobRunStatus> runs(String name) throws IOException {
+        return jobs.runs(DeploymentDirectives.document(directives.named(name)).deployment());
     }
 
     @Override

@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.service;
 
 import java.util.List;
 import network.mycelium.containers.DeploymentStatus;
+import network.mycelium.containers.ReplicaStatus;
 
 /// A [DeploymentStatus] that compares by value.
 record DeploymentSnapshot(
@@ -11,5 +12,7 @@ record DeploymentSnapshot(
         String address,
         int desiredReplicas,
         int readyReplicas,
-        List<String> problems)
+        List<String> problems,
+        List<ReplicaStatus> replicas,
+        String signedDocument)
         implements DeploymentStatus {}

@@ -73,6 +73,11 @@ record RemoteReplica(String name, String node, String container, Reach reach) im
         return run(exec(command, Optional.of(terminal.screen())), new Streams(in, out, out, window));
     }
 
+    @Override
+    public void restart() throws IOException, InterruptedException {
+        run(Request.restart(container), Streams.to(OutputStream.nullOutputStream()));
+    }
+
     private Request exec(List<String> command, Optional<Screen> screen) {
         // A request without a command asks for the log.
         if (command.isEmpty()) {

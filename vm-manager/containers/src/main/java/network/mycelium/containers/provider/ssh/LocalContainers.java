@@ -19,4 +19,11 @@ public interface LocalContainers {
     default boolean expects(String deployment) {
         return false;
     }
+
+    /// Restarts a replica, or kills the container of a job.
+    ///
+    /// @return false if there is none
+    default boolean replace(String name) {
+        return false;
+    }
 }

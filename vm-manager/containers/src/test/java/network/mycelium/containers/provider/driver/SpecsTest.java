@@ -29,7 +29,8 @@ class SpecsTest {
                 Path.of("/run/netns/x"),
                 Map.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
         return Specs.of(deployment, "{}", image, List.of(Path.of("/layer")), around);
     }
 

@@ -27,7 +27,7 @@ class DeploymentWatchTest {
     });
 
     private static DeploymentStatus ready(String name, int replicas) {
-        return new DeploymentSnapshot(name, "{}", 1, "10.96.0.16", 2, replicas, List.of());
+        return new DeploymentSnapshot(name, "{}", 1, "10.96.0.16", 2, replicas, List.of(), List.of(), "{}");
     }
 
     @Test

@@ -125,6 +125,7 @@ final class DeploymentReader {
                 access(fields.object("access")),
                 security(security),
                 pod,
+                SetupReader.read(fields, driver, pod),
                 machine,
                 driver,
                 fields.pairs("labels", MOST_ITEMS));

@@ -20,7 +20,7 @@ final class FileReader {
     /// Absolute, and nowhere upward.
     static final Pattern PATH = Pattern.compile("/(?!.*(^|/)\\.\\.(/|$))[^\\p{Cntrl}]{0,1023}");
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:\\[\\]-]{0,127}");
     private static final String A_NAME = "a name: 1 to 63 letters, digits, dots, hyphens and underscores";
 

@@ -17,7 +17,8 @@ record User(long uid, long gid, List<Long> groups, String home) {
 
     /// @param name as in [network.mycelium.containers.runtime.spec.ContainerSpec#user]
     static User find(String name, List<Path> layers) throws RuntimeFault {
-        String[] parts = (name.isEmpty() ? "0" : name).split(":", 2);
+        List<String> words = List.of(name.split("\\+", -1));
+        String[] parts = (words.getFirst().isEmpty() ? "0" : words.getFirst()).split(":", 2);
         List<String[]> users = lines(layers, "etc/passwd", 6);
         List<String[]> groups = lines(layers, "etc/group", 3);
         Optional<String[]> known = named(users, parts[0]);
@@ -31,6 +32,7 @@ record User(long uid, long gid, List<Long> groups, String home) {
                     "The image has no user or group \"" + name + "\"; use numeric IDs such as 1000:1000");
         }
         var further = new ArrayList<Long>();
+        words.stream().skip(1).map(User::number).filter(group -> group >= 0).forEach(further::add);
         if (parts.length == 1 && known.isPresent()) {
             for (String[] line : groups) {
                 if (line.length > 3 && List.of(line[3].split(",")).contains(known.get()[0]) && number(line[2]) >= 0) {

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /// @param command the program and its arguments; a program without a slash is looked up in `PATH`
 /// @param environment as the program sees it; `PATH` and `HOME` are added where they are missing
 /// @param directory in which the program begins; empty: `/`
-/// @param user empty: root; else `uid`, `uid:gid`, or names that the image's `/etc/passwd` and `/etc/group` know
+/// @param user empty: root; else `uid`, `uid:gid`, or names that the image's `/etc/passwd` and `/etc/group` know.
+///     Each `+gid` after that is a further group
 /// @param networkNamespace file of a prepared namespace; empty: one of its own, with nothing but a loopback
 /// @param labels for the caller; the runtime only stores them
 /// @param stopSignal a name (`TERM`, `SIGQUIT`) or a number

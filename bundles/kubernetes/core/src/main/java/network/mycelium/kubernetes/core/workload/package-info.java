@@ -1,0 +1,2 @@
+/// How Kubernetes objects relate to native deployments.
+package network.mycelium.kubernetes.core.workload;

@@ -1,0 +1,31 @@
+package network.mycelium.containers.core;
+
+import java.util.List;
+import java.util.Optional;
+
+/// How a node prepares the containers of a replica where Kubernetes differs from Docker.
+///
+/// @param replicaName what the names of replicas begin with; empty for the deployment's name
+/// @param expandVariables whether `$(NAME)` is replaced in projected variables, commands and arguments
+/// @param ignoreImageVolumes whether the image's `VOLUME` paths stay in the container's own file system
+/// @param nonRoot whether a container is refused unless its user is a number other than 0
+/// @param fsGroup the group that may write to the volumes, and that every container is in
+/// @param groups further groups of every container
+public record ReplicaSetup(
+        String replicaName,
+        boolean expandVariables,
+        boolean ignoreImageVolumes,
+        boolean nonRoot,
+        Optional<Long> fsGroup,
+        List<Long> groups,
+        List<Projection> projections) {
+    public static final ReplicaSetup NONE =
+            new ReplicaSetup("", false, false, false, Optional.empty(), List.of(), List.of());
+
+    /// A secret that contains several variables or files, for one container. Its changes restart nothing.
+    ///
+    /// @param container the name of an init container or a sidecar; empty for the main container
+    /// @param target where its files are mounted; empty if it contains variables
+    /// @param entry the only file or directory of it that is mounted; empty for all
+    public record Projection(String secret, String container, String target, String entry) {}
+}
