@@ -1,0 +1,2 @@
+/// Logs, exec, attach and port forwarding, over the API of the component `containers`.
+package network.mycelium.kubernetes.provider.stream;
