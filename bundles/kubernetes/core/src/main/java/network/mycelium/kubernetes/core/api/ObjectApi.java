@@ -84,7 +84,11 @@ public final class ObjectApi {
 
     /// @param type not [PatchType#APPLY]
     public JsonObject patch(ObjectKey key, String subresource, PatchType type, byte[] patch, WriteOptions options) {
-        return edit(key, subresource, current -> Patches.apply(key.kind(), type, current, patch), options);
+        return edit(
+                key,
+                subresource,
+                current -> Patches.apply(key.kind(), type, current, patch, options.validation(), options.warnings()),
+                options);
     }
 
     private JsonObject edit(ObjectKey key, String subresource, UnaryOperator<JsonObject> change, WriteOptions options) {

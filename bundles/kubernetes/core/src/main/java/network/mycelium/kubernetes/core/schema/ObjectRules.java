@@ -1,5 +1,6 @@
 package network.mycelium.kubernetes.core.schema;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -8,6 +9,9 @@ import network.mycelium.kubernetes.core.object.FieldValidation;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
+import network.mycelium.kubernetes.core.schema.type.Defaults;
+import network.mycelium.kubernetes.core.schema.type.Normalizer;
+import network.mycelium.kubernetes.core.schema.type.Schemas;
 
 /// The schema, defaults and validation of each kind, as Kubernetes has them.
 public final class ObjectRules {
@@ -18,13 +22,20 @@ public final class ObjectRules {
     /// @throws StatusException BadRequest
     public static JsonObject normalize(
             Kind kind, JsonObject object, FieldValidation validation, Consumer<String> warnings) {
-        return object;
+        try {
+            List<String> unknown = new ArrayList<>();
+            JsonObject result = Normalizer.normalize(Schemas.of(kind), object, unknown);
+            FieldReports.report("unknown", unknown, validation, warnings);
+            return result;
+        } catch (IllegalArgumentException e) {
+            throw FieldReports.undecodable(kind.kindName(), e);
+        }
     }
 
     /// Adds the defaults to a normalized object, including the initial `status` if it has none. It moves a Secret's
     /// `stringData` into `data`. Applying it twice changes nothing.
     public static JsonObject withDefaults(Kind kind, JsonObject object) {
-        return object;
+        return Defaults.apply(Schemas.of(kind), object);
     }
 
     /// Validates an object with its defaults, including its metadata and its immutable fields.
