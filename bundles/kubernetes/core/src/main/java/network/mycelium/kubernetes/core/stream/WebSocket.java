@@ -166,7 +166,7 @@ public final class WebSocket {
     }
 
     private void write(ByteBuffer frame) throws IOException {
-        out.write(frame.array(), 0, frame.position());
+        out.write(frame.array(), frame.arrayOffset(), frame.position());
         out.flush();
     }
 

@@ -76,6 +76,7 @@ final class InputPipe extends InputStream {
         return count;
     }
 
+    @SuppressWarnings("WaitNotInLoop") // Both callers loop.
     private void await(long millis) throws InterruptedIOException {
         try {
             wait(millis);
