@@ -85,6 +85,7 @@ public class BundledComponentsIT {
         for (var setting : Map.of(
                         "libp2p", "listen = /ip4/127.0.0.1/tcp/0",
                         "http", "port = 0",
+                        "kubernetes", "port = 0",
                         "shell.ssh", "port = 0",
                         "component", "start.timeout.millis = 60000\nready.timeout.millis = 60000")
                 .entrySet()) {
@@ -125,6 +126,7 @@ public class BundledComponentsIT {
         uses.put("ipfs", this::useIpfs);
         uses.put("jobs", this::useJobs);
         uses.put("mail", () -> assertRegistered("network.mycelium.telemetry.channel.AlertChannel"));
+        uses.put("kubernetes", () -> contains(run("kubernetes", "kubeconfig"), "current-context"));
         uses.put("market", () -> contains(run("market", "offers"), "(none)"));
         uses.put("maven", this::useMaven);
         uses.put("mdns", this::useMdns);

@@ -43,7 +43,17 @@ class DashboardViewsIT {
             }
         }
         assertThat(components)
-                .contains("containers", "ram", "ipfs", "bft", "spores", "trust", "jobs", "wasm", "telemetry");
+                .contains(
+                        "containers",
+                        "ram",
+                        "ipfs",
+                        "bft",
+                        "spores",
+                        "trust",
+                        "jobs",
+                        "wasm",
+                        "telemetry",
+                        "kubernetes");
     }
 
     private void check(Object value, boolean isPolled) {

@@ -209,7 +209,7 @@ public final class ServerComponent implements ApiServer.Backend, HealthCheck, Me
         current.problems()
                 .forEach(problem -> problems.add(new Problem(
                         "Kubernetes objects: " + problem,
-                        "Check `spores status` and `network status`. Running workloads are not affected.")));
+                        "Check `spore status` and `network status`. Running workloads are not affected.")));
         SignedStore store = current.store;
         store.ignored().entrySet().stream()
                 .limit(REPORTED_KEYS)

@@ -8,7 +8,7 @@ import network.mycelium.node.command.Suggestions;
 /// answers their typos.
 final class ScriptCommands {
     static final List<String> NAMES = List.of(("up status shell restore train init invite join sign verify-proof"
-                    + " deploy services scale logs exec undeploy run new dev sdk help version")
+                    + " deploy services scale logs exec undeploy run kubeconfig new dev sdk help version")
             .split(" "));
 
     private ScriptCommands() {}

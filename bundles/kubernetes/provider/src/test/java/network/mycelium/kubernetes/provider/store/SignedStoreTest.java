@@ -1,0 +1,371 @@
+package network.mycelium.kubernetes.provider.store;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.mycelium.kubernetes.core.object.JsonObject.object;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import network.mycelium.kubernetes.core.object.JsonObject;
+import network.mycelium.kubernetes.core.object.Kind;
+import network.mycelium.kubernetes.core.object.Metadata;
+import network.mycelium.kubernetes.core.object.ObjectKey;
+import network.mycelium.kubernetes.core.object.StatusException;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.libp2p.provider.NodeEnvelopes;
+import network.mycelium.spores.CoordinationException;
+import network.mycelium.storage.Log;
+import network.mycelium.storage.provider.stores.TestStores;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Nodes with real signatures and real logs, over a spore that every member can write.
+class SignedStoreTest {
+    private static final ObjectKey A = new ObjectKey(Kind.CONFIG_MAP, "default", "a");
+    private static final ObjectKey B = new ObjectKey(Kind.CONFIG_MAP, "default", "b");
+    private static final ObjectKey SECRET = new ObjectKey(Kind.SECRET, "default", "s");
+    private static final long LONG_AFTER = AcceptedObjects.REPLAY_WINDOW + 1;
+
+    @TempDir
+    Path temp;
+
+    private final FakeSpore spore = new FakeSpore();
+    private final Map<String, Envelopes> keys = new HashMap<>();
+    private final Set<String> operators = new HashSet<>(Set.of("ash", "birch"));
+    private final List<Node> nodes = new ArrayList<>();
+    private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+    private String network = "one";
+    private boolean keyReachable = true;
+    private long maxBytes = 1 << 30;
+
+    private final class Node implements Authority {
+        final String name;
+        final TestStores disk;
+        final Log log;
+        final SignedStore store;
+        final StoreFollower follower;
+        final StoreRepair repair;
+        private boolean hasKey;
+
+        Node(String name) {
+            this.name = name;
+            disk = TestStores.in(temp.resolve(name), "kubernetes");
+            log = disk.stores().log("objects", new Log.Options(1 << 30, true));
+            store = new SignedStore(spore, this, log, () -> now, () -> maxBytes);
+            follower = new StoreFollower(store);
+            repair = new StoreRepair(store);
+            nodes.add(this);
+            follow();
+        }
+
+        void follow() {
+            try {
+                follower.step(Duration.ZERO);
+            } catch (CoordinationException e) {
+                throw new AssertionError(e);
+            }
+        }
+
+        void stop() {
+            repair.flush();
+            disk.close();
+            nodes.remove(this);
+        }
+
+        void put(ObjectKey key, String value) {
+            store.sync();
+            store.put(key.kind().newObject(key.namespace(), key.name()).with("data", object("k", value)), version(key));
+        }
+
+        long version(ObjectKey key) {
+            return store.get(key).map(Metadata::version).orElse(0L);
+        }
+
+        String value(ObjectKey key) {
+            return store.get(key).map(found -> found.text("data", "k")).orElse("absent");
+        }
+
+        void repairAfter(Duration time) throws CoordinationException {
+            now = now.plus(time);
+            store.sync();
+            repair.pass();
+        }
+
+        @Override
+        public String networkId() {
+            return network;
+        }
+
+        @Override
+        public Envelopes envelopes() {
+            return keys.computeIfAbsent(
+                    name, _ -> new NodeEnvelopes(new NodeKey(Arrays.copyOf(name.getBytes(UTF_8), 32))));
+        }
+
+        @Override
+        public boolean isOperator(PeerId peer) {
+            return operators.stream()
+                    .map(keys::get)
+                    .anyMatch(key -> key != null && key.self().equals(peer));
+        }
+
+        @Override
+        public boolean wasOperator(PeerId peer) {
+            return isOperator(peer);
+        }
+
+        @Override
+        public boolean hasKey(String id) {
+            return hasKey;
+        }
+
+        @Override
+        public String currentKeyId() {
+            return "key";
+        }
+
+        @Override
+        public byte[] key(String id) {
+            if (!keyReachable) {
+                throw StatusException.unavailable("no reader is reachable");
+            }
+            hasKey = true;
+            return new byte[32];
+        }
+    }
+
+    @BeforeEach
+    void followEachCommit() {
+        spore.afterCommit = () -> nodes.forEach(Node::follow);
+    }
+
+    @AfterEach
+    void stop() {
+        List.copyOf(nodes).forEach(Node::stop);
+    }
+
+    private byte[] raw(ObjectKey key) throws CoordinationException {
+        return spore.get(StoreKeys.of(key)).orElseThrow().value();
+    }
+
+    private void pass(long revisions) {
+        spore.pass(revisions);
+        nodes.forEach(Node::follow);
+    }
+
+    private static int code(Runnable write) {
+        return catchThrowableOfType(StatusException.class, write::run).code();
+    }
+
+    @Test
+    void every_node_sees_a_write_with_the_same_version_and_a_stale_write_conflicts() {
+        var ash = new Node("ash");
+        var member = new Node("member");
+        ash.put(A, "1".repeat(5000));
+        JsonObject first = ash.store.get(A).orElseThrow();
+        assertThat(member.store.get(A)).contains(first);
+
+        new Node("birch").put(A, "2");
+        assertThat(code(() -> ash.store.put(first, Metadata.version(first)))).isEqualTo(409);
+        assertThat(code(() -> member.put(A, "3"))).isEqualTo(403);
+        ash.store.remove(A, ash.version(A));
+        assertThat(member.store.wasDeleted(A)).isTrue();
+        assertThat(new Node("late").store.wasDeleted(A)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unsigned", "altered", "older", "another key", "another network", "a member's", "missing"})
+    void a_value_that_no_operator_wrote_is_ignored_reported_and_repaired(String fault) throws Exception {
+        var ash = new Node("ash");
+        var member = new Node("member");
+        ash.put(A, "old");
+        byte[] older = raw(A);
+        ash.put(A, "good");
+        ash.put(B, "other");
+        Function<Node, byte[]> signedBy = node ->
+                ObjectRecord.of(node, A, Long.MAX_VALUE, 3, Optional.empty()).seal(node.envelopes());
+        network = "two";
+        byte[] foreign = signedBy.apply(ash);
+        network = "one";
+        switch (fault) {
+            case "missing" -> spore.delete(StoreKeys.of(A));
+            case "unsigned" ->
+                spore.put(StoreKeys.of(A), ash.store.get(A).orElseThrow().toBytes());
+            case "altered" ->
+                spore.put(
+                        StoreKeys.of(A),
+                        new String(raw(A), ISO_8859_1).replace("good", "evil").getBytes(ISO_8859_1));
+            case "older" -> spore.put(StoreKeys.of(A), older);
+            case "another key" -> spore.put(StoreKeys.of(A), raw(B));
+            case "another network" -> spore.put(StoreKeys.of(A), foreign);
+            default -> spore.put(StoreKeys.of(A), signedBy.apply(member));
+        }
+        ash.stop();
+        var restarted = new Node("ash");
+        for (Node node : List.of(restarted, member)) {
+            assertThat(node.value(A)).isEqualTo("good");
+            assertThat(node.store.wasDeleted(A)).isFalse();
+            assertThat(node.store.ignored()).containsOnlyKeys(StoreKeys.of(A));
+        }
+
+        restarted.repairAfter(StoreRepair.GRACE_PERIOD);
+        assertThat(member.store.ignored()).isEmpty();
+        assertThat(new Node("late").value(A)).isEqualTo("good");
+    }
+
+    @Test
+    void a_repair_by_a_node_that_missed_a_write_does_not_undo_it() throws Exception {
+        var ash = new Node("ash");
+        var birch = new Node("birch");
+        ash.put(A, "old");
+        birch.stop();
+        ash.put(A, "new");
+        spore.delete(StoreKeys.of(A));
+
+        var returned = new Node("birch");
+        returned.repairAfter(StoreRepair.GRACE_PERIOD);
+        assertThat(ash.value(A)).isEqualTo("new");
+        ash.repairAfter(Duration.ZERO);
+        assertThat(returned.value(A)).isEqualTo("new");
+    }
+
+    @Test
+    void a_deleted_object_stays_deleted_after_the_record_of_its_deletion_is_purged() throws Exception {
+        var ash = new Node("ash");
+        var birch = new Node("birch");
+        ash.put(A, "1");
+        byte[] replay = raw(A);
+        birch.stop();
+        ash.store.remove(A, ash.version(A));
+        ash.repairAfter(StoreRepair.DELETION_RETENTION.plusSeconds(1));
+        assertThat(spore.get(StoreKeys.of(A))).as("within the replay window").isPresent();
+        pass(LONG_AFTER);
+        ash.repairAfter(Duration.ZERO);
+        assertThat(spore.get(StoreKeys.of(A))).isEmpty();
+
+        var returned = new Node("birch");
+        returned.repairAfter(StoreRepair.GRACE_PERIOD);
+        spore.put(StoreKeys.of(A), replay);
+        for (Node node : List.of(ash, returned, new Node("late"))) {
+            assertThat(node.value(A)).isEqualTo("absent");
+            assertThat(node.store.ignored()).hasSize(1);
+        }
+    }
+
+    @Test
+    void an_operator_adopts_intact_values_that_a_restore_stored_late() throws Exception {
+        var ash = new Node("ash");
+        ash.put(A, "1");
+        ash.stop();
+        pass(LONG_AFTER);
+        spore.put(StoreKeys.of(A), raw(A));
+        spore.put(StoreKeys.of(B), new byte[] {1});
+
+        var birch = new Node("birch");
+        assertThat(birch.repair.adopt(true)).containsOnlyKeys(A.toString());
+        assertThat(birch.value(A)).isEqualTo("absent");
+        birch.repair.adopt(false);
+        assertThat(birch.value(A)).isEqualTo("1");
+        assertThat(birch.store.ignored()).containsOnlyKeys(StoreKeys.of(B));
+    }
+
+    @Test
+    void objects_follow_the_changes_of_the_charter() throws Exception {
+        var ash = new Node("ash");
+        var cedar = new Node("cedar");
+        spore.put(
+                StoreKeys.of(A),
+                ObjectRecord.of(cedar, A, 1, 0, Optional.of(Kind.CONFIG_MAP.newObject("default", "a")))
+                        .seal(cedar.envelopes()));
+        assertThat(ash.store.get(A)).isEmpty();
+        long epoch = ash.store.cache().epoch();
+
+        operators.add("cedar");
+        ash.repairAfter(Duration.ZERO);
+        assertThat(ash.store.get(A)).isPresent();
+        assertThat(ash.store.cache().epoch()).as("watches start again").isGreaterThan(epoch);
+
+        operators.remove("cedar");
+        ash.repairAfter(Duration.ZERO);
+        assertThat(new Node("late").store.get(A)).isPresent();
+    }
+
+    @Test
+    void a_secret_is_encrypted_and_is_never_taken_for_absent() throws Exception {
+        new Node("ash").put(SECRET, "hunter2");
+        assertThat(new String(raw(SECRET), ISO_8859_1)).doesNotContain("hunter2");
+        var member = new Node("member");
+        assertThat(member.value(SECRET)).isEqualTo("absent");
+        assertThat(code(() -> member.store.requireComplete(Kind.SECRET))).isEqualTo(403);
+
+        keyReachable = false;
+        var birch = new Node("birch");
+        assertThat(code(() -> birch.store.requireComplete(Kind.SECRET))).isEqualTo(503);
+        assertThat(code(() -> birch.put(SECRET, "overwritten"))).isEqualTo(409);
+        keyReachable = true;
+        birch.store.requireComplete(Kind.SECRET);
+        assertThat(birch.value(SECRET)).isEqualTo("hunter2");
+    }
+
+    @Test
+    void a_write_fails_with_its_reason_and_a_full_store_still_deletes() {
+        var ash = new Node("ash");
+        ash.put(A, "1");
+        spore.failure = CoordinationException.Kind.UNAVAILABLE;
+        assertThat(code(() -> ash.put(A, "2"))).isEqualTo(503);
+        spore.failure = CoordinationException.Kind.FULL;
+        assertThat(code(() -> ash.put(A, "2"))).isEqualTo(507);
+        assertThat(ash.value(A)).isEqualTo("1");
+        spore.failure = CoordinationException.Kind.UNKNOWN;
+        assertThatThrownBy(() -> ash.put(A, "2")).hasMessageContaining("may still take effect");
+        assertThat(ash.value(A)).isEqualTo("2");
+
+        spore.failure = null;
+        maxBytes = ash.store.bytes();
+        assertThat(code(() -> ash.put(B, "3"))).isEqualTo(507);
+        ash.store.remove(A, ash.version(A));
+        ash.put(B, "3");
+    }
+
+    @Test
+    void the_local_copy_stays_small_and_complete() throws Exception {
+        var ash = new Node("ash");
+        ash.put(B, "kept");
+        var random = new Random(1);
+        byte[] noise = new byte[150_000];
+        for (int i = 0; i < 20; i++) {
+            random.nextBytes(noise);
+            ash.put(A, Base64.getEncoder().encodeToString(noise));
+            ash.repair.flush();
+        }
+        assertThat(ash.log.next() - ash.log.first()).isLessThan(12);
+        ash.stop();
+        spore.delete(StoreKeys.of(A));
+        spore.delete(StoreKeys.of(B));
+
+        var restarted = new Node("ash");
+        assertThat(restarted.value(A)).isEqualTo(Base64.getEncoder().encodeToString(noise));
+        assertThat(restarted.value(B)).isEqualTo("kept");
+    }
+}
