@@ -8,6 +8,9 @@
   <artifactId>kubernetes.core</artifactId>
   <name>Mycelium :: Kubernetes :: core</name>
   <description>The objects of the Kubernetes API subset, their verbs, and their compilation into deployments.</description>
+  <properties>
+    <incremental.inputs>../../../docs/kubernetes-fields.md</incremental.inputs>
+  </properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>

@@ -11,8 +11,6 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /// Registers [ObjectApi].
 @Component(
@@ -22,12 +20,8 @@ public final class ApiComponent {
     private final ServiceRegistration<ObjectApi> registration;
 
     @Activate
-    public ApiComponent(
-            BundleContext context,
-            @Reference ObjectStore store,
-            @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
-                    WritePolicy policy) {
-        var api = new ObjectApi(store, policy == null ? WritePolicy.NONE : policy, Clock.systemUTC(), UUID::randomUUID);
+    public ApiComponent(BundleContext context, @Reference ObjectStore store, @Reference WritePolicy policy) {
+        var api = new ObjectApi(store, policy, Clock.systemUTC(), UUID::randomUUID);
         registration = context.registerService(ObjectApi.class, api, null);
     }
 

@@ -25,6 +25,10 @@ final class Authorization {
                             ? "a token that is limited to namespaces cannot change quotas"
                             : "the token is limited to the namespaces " + String.join(", ", grant.namespaces()));
         }
+        if (!grant.namespaces().isEmpty() && !reads && route.subresource().equals("status")) {
+            // Quotas do not count a Job whose status says that it has ended.
+            return Optional.of("a token that is limited to namespaces cannot write a status");
+        }
         if (grant.access().compareTo(Access.READ_ONLY) < 0) {
             return Optional.of("the token has no read access");
         }

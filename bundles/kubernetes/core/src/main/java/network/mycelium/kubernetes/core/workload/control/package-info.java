@@ -1,0 +1,2 @@
+/// One pass of the elected operator node.
+package network.mycelium.kubernetes.core.workload.control;

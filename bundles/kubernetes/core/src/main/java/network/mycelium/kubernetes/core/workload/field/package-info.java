@@ -1,0 +1,2 @@
+/// Which fields of an object take effect.
+package network.mycelium.kubernetes.core.workload.field;

@@ -1,0 +1,2 @@
+/// Reviews the writes of users.
+package network.mycelium.kubernetes.core.workload.policy;

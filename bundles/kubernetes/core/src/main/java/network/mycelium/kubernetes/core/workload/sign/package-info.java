@@ -1,0 +1,2 @@
+/// Signs the differences between compiled and deployed documents.
+package network.mycelium.kubernetes.core.workload.sign;
