@@ -269,8 +269,8 @@ class CompilationTest {
         compile("", "resources: {limits: {memory: 600Mi}}");
         assertThatThrownBy(() -> cluster.patch(Kind.DEPLOYMENT, "web", "{\"spec\": {\"replicas\": 2}}"))
                 .hasMessageContaining(
-                        "exceeded quota: q, requested: limits.memory=600Mi, used: limits.memory=600Mi, limited: \
-                        limits.memory=1Gi");
+                        "exceeded quota: q, requested: limits.memory=600Mi, used: limits.memory=600Mi, limited: "
+                                + "limits.memory=1Gi");
         assertThat(cluster.get(Kind.RESOURCE_QUOTA, "q").pairs("status", "used"))
                 .isEqualTo(Map.of("limits.memory", "600Mi", "pods", "1"));
 
