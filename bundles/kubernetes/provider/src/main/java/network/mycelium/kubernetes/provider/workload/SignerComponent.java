@@ -95,7 +95,7 @@ public final class SignerComponent implements HealthCheck {
         this.writes = writes;
         this.services = new ContainerView.Services(deployments, replicas, director, identity, host);
         this.signing = new ContainerWrites(deployments, secrets, statements);
-        this.election = new Election(coordination, host.id().toString());
+        this.election = new Election(coordination, "workloads", host.id().toString());
         this.stopListening = store.listen(change -> {
             if (term != null && WorkloadController.isRelevant(change)) {
                 wake();

@@ -3,6 +3,7 @@ package network.mycelium.kubernetes.core.workload.policy;
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.kubernetes.core.api.WritePolicy;
+import network.mycelium.kubernetes.core.ingress.IngressRules;
 import network.mycelium.kubernetes.core.object.FieldError;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
@@ -70,6 +71,7 @@ public final class WorkloadPolicy implements WritePolicy {
         FieldTable.review(write.key().kind(), object, findings);
         switch (write.key().kind()) {
             case NETWORK_POLICY -> NetworkRules.review(object, findings);
+            case INGRESS -> IngressRules.admit(write);
             case RESOURCE_QUOTA -> Quotas.review(object, findings);
             case PERSISTENT_VOLUME_CLAIM -> reviewSize(object, "spec", findings);
             default -> {}

@@ -1,0 +1,2 @@
+/// Runs the controller of Ingresses on one operator node.
+package network.mycelium.kubernetes.provider.ingress;
