@@ -113,6 +113,14 @@ final class DocumentedNodes implements AutoCloseable {
         return reader.follow(block, (command, output) -> run(command, nodeOf(block.machine()), output));
     }
 
+    /// Runs one command that no page shows.
+    ///
+    /// @param output receives its lines
+    /// @return its exit code
+    int run(String command, List<String> output) throws Exception {
+        return run(command, nodeOf(""), output);
+    }
+
     private Path nodeOf(String name) {
         return name.isEmpty() ? home.resolve(".mycelium/node") : scratch.resolve(name);
     }
