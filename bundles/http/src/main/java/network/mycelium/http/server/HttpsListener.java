@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import network.mycelium.http.access.BearerCheck;
 import network.mycelium.https.HttpsServers;
 import network.mycelium.support.loop.ControlLoop;
@@ -28,7 +27,6 @@ public final class HttpsListener implements HttpsServers.Listener {
     /// A query can hold the command line of a remote process.
     private static final int HEADER_BYTES = 32 << 10;
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    private static final int END_SECONDS = 10;
 
     private final Certificates certificates;
     private final BearerCheck bearers;
@@ -114,15 +112,8 @@ public final class HttpsListener implements HttpsServers.Listener {
         try {
             connector.setShutdownIdleTimeout(1);
             connector.stop();
-            requests.shutdownNow();
-            if (!requests.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
-                LOG.log(
-                        Level.WARNING,
-                        "a request is still running after its listener closed: its handler ignores interrupts");
-            }
+            WebServer.awaitRequests(requests);
             connector.getServer().stop();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (Exception e) {
             throw new IllegalStateException("Jetty does not stop", e);
         } finally {

@@ -168,7 +168,7 @@ public final class WebServer implements AutoCloseable {
     }
 
     /// A servlet that does not heed its interrupt is left alone after a while: others wait for this server's end.
-    private void awaitRequests() {
+    static void awaitRequests(ExecutorService requests) {
         requests.shutdownNow();
         try {
             if (!requests.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
@@ -194,7 +194,7 @@ public final class WebServer implements AutoCloseable {
             throw new IllegalStateException("Jetty does not stop", e);
         } finally {
             deadline.close();
-            awaitRequests();
+            awaitRequests(requests);
             server.destroy();
         }
     }

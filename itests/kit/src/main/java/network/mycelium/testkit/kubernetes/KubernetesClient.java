@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,6 +20,8 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -100,6 +103,25 @@ public final class KubernetesClient implements AutoCloseable {
         InputStream body = client.send(request("GET", path, ""), HttpResponse.BodyHandlers.ofInputStream())
                 .body();
         return new BufferedReader(new InputStreamReader(body, UTF_8));
+    }
+
+    /// Opens a WebSocket, and reports each whole text message.
+    public WebSocket webSocket(String path, Consumer<String> messages) {
+        var text = new StringBuilder();
+        return client.newWebSocketBuilder()
+                .header("Authorization", "Bearer " + token)
+                .buildAsync(URI.create(server.replace("https:", "wss:") + path), new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+                        text.append(part);
+                        if (last) {
+                            messages.accept(text.toString());
+                            text.setLength(0);
+                        }
+                        return WebSocket.Listener.super.onText(socket, part, last);
+                    }
+                })
+                .join();
     }
 
     /// Sends a GET on a connection of its own, and reads nothing.

@@ -1,9 +1,11 @@
 package network.mycelium.kubernetes.core.api;
 
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import network.mycelium.kubernetes.core.object.FieldError;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
@@ -17,6 +19,9 @@ final class Deletions {
     /// These exist in every network.
     static final List<String> SYSTEM_NAMESPACES = List.of("default", "kube-public", "kube-system");
 
+    private static final Set<Kind> WORKLOADS =
+            EnumSet.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.DAEMON_SET, Kind.JOB, Kind.CRON_JOB);
+
     private Deletions() {}
 
     static JsonObject marked(ObjectKey key, JsonObject stored, DeleteOptions options, Instant now) {
@@ -24,6 +29,16 @@ final class Deletions {
         require(key, "ResourceVersion", options.resourceVersion(), Long.toString(Metadata.version(stored)));
         if (key.kind() == Kind.NAMESPACE && SYSTEM_NAMESPACES.contains(key.name())) {
             throw StatusException.forbidden(key, "this namespace may not be deleted");
+        }
+        if (options.propagation() == DeleteOptions.Propagation.ORPHAN && WORKLOADS.contains(key.kind())) {
+            throw StatusException.invalid(
+                    "meta.k8s.io",
+                    "DeleteOptions",
+                    "",
+                    List.of(FieldError.forbidden(
+                            "propagationPolicy",
+                            "the pods of a %s cannot outlive it in Mycelium"
+                                    .formatted(key.kind().kindName()))));
         }
         if (Metadata.isTerminating(stored)) {
             return stored;

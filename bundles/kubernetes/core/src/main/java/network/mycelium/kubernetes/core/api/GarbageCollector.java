@@ -65,13 +65,13 @@ public final class GarbageCollector {
                 collect(object, !owned.isEmpty());
             }
         }
-        for (JsonObject namespace : store.list(Kind.NAMESPACE, "")) {
-            if (Metadata.isTerminating(namespace)) {
-                empty(namespace);
-            } else {
-                writes.ensure(Kind.SERVICE_ACCOUNT.newObject(Metadata.name(namespace), "default"));
-            }
-        }
+        List<JsonObject> namespaces = store.list(Kind.NAMESPACE, "");
+        // Deletions come first, because a full store refuses new objects.
+        namespaces.stream().filter(Metadata::isTerminating).forEach(this::empty);
+        namespaces.stream()
+                .filter(namespace -> !Metadata.isTerminating(namespace))
+                .forEach(namespace ->
+                        writes.ensure(Kind.SERVICE_ACCOUNT.newObject(Metadata.name(namespace), "default")));
     }
 
     /// Creates a namespace unless it exists.

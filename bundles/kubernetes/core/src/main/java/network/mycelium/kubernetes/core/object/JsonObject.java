@@ -2,6 +2,8 @@ package network.mycelium.kubernetes.core.object;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.AbstractMap;
@@ -235,7 +237,11 @@ public final class JsonObject extends AbstractMap<String, Object> {
     }
 
     public void appendTo(StringBuilder text) {
-        text.append(this);
+        try {
+            Json.write(text, this);
+        } catch (IOException e) {
+            throw new UncheckedIOException("A StringBuilder does not fail", e);
+        }
     }
 
     public byte[] toBytes() {

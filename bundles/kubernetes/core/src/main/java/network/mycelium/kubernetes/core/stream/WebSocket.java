@@ -1,6 +1,7 @@
 package network.mycelium.kubernetes.core.stream;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -130,11 +131,22 @@ public final class WebSocket {
     /// Sends one binary message, which consists of the prefix and the range.
     ///
     /// @throws IOException also after [#close]
-    public synchronized void send(byte[] prefix, byte[] bytes, int offset, int length) throws IOException {
+    public void send(byte[] prefix, byte[] bytes, int offset, int length) throws IOException {
+        sendMessage(frame(BINARY, prefix.length + length).put(prefix).put(bytes, offset, length));
+    }
+
+    /// Sends one text message.
+    ///
+    /// @throws IOException also after [#close]
+    public void sendText(String text) throws IOException {
+        byte[] bytes = text.getBytes(UTF_8);
+        sendMessage(frame(TEXT, bytes.length).put(bytes));
+    }
+
+    private synchronized void sendMessage(ByteBuffer frame) throws IOException {
         if (closeSent) {
             throw new IOException("The WebSocket is closed");
         }
-        ByteBuffer frame = frame(BINARY, prefix.length + length).put(prefix).put(bytes, offset, length);
         write(frame);
     }
 

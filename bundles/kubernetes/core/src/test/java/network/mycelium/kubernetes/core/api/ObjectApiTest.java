@@ -202,4 +202,12 @@ class ObjectApiTest {
                             selection.list(store.cache(), 0, 0, "").items());
         }
     }
+
+    @Test
+    void a_workload_cannot_leave_its_pods_behind() {
+        ObjectKey key = ObjectKey.of(writes.upsert(Kind.STATEFUL_SET.newObject("default", "db")));
+        assertThatThrownBy(() -> delete(key, DeleteOptions.Propagation.ORPHAN)).hasMessageContaining("cannot outlive");
+        assertThat(store.get(key).filter(object -> !Metadata.isTerminating(object)))
+                .isPresent();
+    }
 }

@@ -198,10 +198,6 @@ public final class ApiServer implements HttpsServers.Handler {
     }
 
     private void watch(ReadRequests reads, ApiRequest request, Route route) throws IOException {
-        if (!request.header("Upgrade").isEmpty()) {
-            // With this status, clients that prefer a WebSocket fall back to the plain stream.
-            throw StatusException.unavailable("a watch is not available as a WebSocket; request it without an upgrade");
-        }
         acquire(watches, 0, "watches");
         try {
             new WatchStream(reads, request, route).serve();

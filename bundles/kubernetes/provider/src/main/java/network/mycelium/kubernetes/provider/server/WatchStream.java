@@ -29,6 +29,9 @@ final class WatchStream {
     private final boolean bookmarks;
     private final StringBuilder pending = new StringBuilder();
     private OutputStream out;
+    /// Null for a plain stream.
+    private WatchSocket socket;
+
     private long revision;
 
     WatchStream(ReadRequests reads, ApiRequest request, Route route) {
@@ -58,12 +61,24 @@ final class WatchStream {
             existing = initial ? page.items() : existing;
             revision = page.revision();
         }
-        out = request.stream();
+        if (request.header("Upgrade").isEmpty()) {
+            out = request.stream();
+            sendEvents(existing, explicit && initial, epoch, timeout);
+        } else {
+            try (var upgraded = new WatchSocket(request)) {
+                socket = upgraded;
+                sendEvents(existing, explicit && initial, epoch, timeout);
+            }
+        }
+    }
+
+    private void sendEvents(List<JsonObject> existing, boolean markEnd, long epoch, Duration timeout)
+            throws IOException {
         try {
             for (JsonObject object : existing) {
                 sendObject(new Selection.WatchEvent("ADDED", object));
             }
-            if (explicit && initial) {
+            if (markEnd) {
                 bookmark(Map.of("k8s.io/initial-events-end", "true"));
             }
             follow(epoch, System.nanoTime() + timeout.toNanos());
@@ -125,7 +140,10 @@ final class WatchStream {
     private void send(String type, JsonObject object) throws IOException {
         object.appendTo(pending.append("{\"type\":\"").append(type).append("\",\"object\":"));
         pending.append("}\n");
-        if (pending.length() >= CHUNK_CHARACTERS) {
+        if (socket != null) {
+            socket.send(pending.toString());
+            pending.setLength(0);
+        } else if (pending.length() >= CHUNK_CHARACTERS) {
             flush();
         }
     }

@@ -159,10 +159,13 @@ final class AcceptedObjects {
         return false;
     }
 
-    /// Notes that a key is gone from the primary spore. Only the record of an old deletion may go.
+    /// Notes that a key is gone from the primary spore. Only the record of an old deletion may go, and a Secret that
+    /// this node cannot decrypt: that is how an operator gets rid of one whose key is lost.
     synchronized void missing(ObjectKey key, long revision) {
         Accepted known = accepted.get(key);
-        if (known == null || known.size() == 0 && revision - known.version() > REPLAY_WINDOW) {
+        if (known == null
+                || locked.containsKey(key)
+                || known.size() == 0 && revision - known.version() > REPLAY_WINDOW) {
             forget(key);
         } else {
             reject(key, 0, "its key was removed without a signed deletion", null);

@@ -141,6 +141,7 @@ public final class StoreRepair {
                 if (record.network().equals(store.authority.networkId())
                         && record.key().equals(key.toString())
                         && store.authority.wasOperator(signed.signer())
+                        && isReadable(record)
                         && (dryRun || commit(key, record.object(store.authority), record.sequence(), head))) {
                     adopted.put(key.toString(), signed.signer());
                 }
@@ -149,5 +150,15 @@ public final class StoreRepair {
             }
         }
         return adopted;
+    }
+
+    private boolean isReadable(ObjectRecord record) {
+        try {
+            record.object(store.authority);
+            return true;
+        } catch (StatusException e) {
+            LOG.log(Level.WARNING, "{0} stays ignored: {1}", TerminalText.line(record.key()), e.getMessage());
+            return false;
+        }
     }
 }

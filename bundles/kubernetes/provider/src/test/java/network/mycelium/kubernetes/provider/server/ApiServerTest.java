@@ -12,8 +12,10 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import network.mycelium.https.Exchange;
 import network.mycelium.https.TokenGrant;
 import network.mycelium.kubernetes.core.api.GarbageCollector;
@@ -229,5 +231,22 @@ class ApiServerTest {
                         .code())
                 .isEqualTo(405);
         assertThat(server.store.revision()).isEqualTo(revision);
+    }
+
+    @Test
+    void a_watch_is_also_a_websocket_with_one_event_a_message() throws Exception {
+        server.writes.upsert(map("a", "1"));
+        BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+        var socket = server.client.webSocket(MAPS + "?watch=1", messages::add);
+        server.writes.upsert(map("a", "2"));
+        assertThat(JsonObject.parse(messages.take()).text("object", "metadata", "name"))
+                .isEqualTo("a");
+        server.writes.upsert(map("b", "1"));
+        await().until(() -> messages.stream()
+                .anyMatch(event -> JsonObject.parse(event)
+                        .text("object", "metadata", "name")
+                        .equals("b")));
+        socket.sendClose(1000, "").join();
+        await().until(() -> server.server.watches() == 0);
     }
 }

@@ -368,4 +368,17 @@ class SignedStoreTest {
         assertThat(restarted.value(A)).isEqualTo(Base64.getEncoder().encodeToString(noise));
         assertThat(restarted.value(B)).isEqualTo("kept");
     }
+
+    @Test
+    void removing_a_secret_whose_key_is_lost_makes_the_others_usable() throws Exception {
+        var ash = new Node("ash");
+        ash.put(SECRET, "lost");
+        ash.stop();
+        keyReachable = false;
+        var birch = new Node("birch");
+        spore.delete(StoreKeys.of(SECRET));
+        birch.store.requireComplete(Kind.SECRET);
+        assertThat(birch.store.wasDeleted(SECRET)).isFalse();
+        assertThat(birch.store.ignored()).isEmpty();
+    }
 }
