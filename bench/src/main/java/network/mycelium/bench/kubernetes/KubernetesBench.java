@@ -29,6 +29,7 @@ public final class KubernetesBench {
     private static final String VALUE = "v".repeat(200);
 
     private final Metric idleMemory = new Metric("memory added, after the first requests", "MB");
+    private final Metric httpMemory = new Metric("of that, the component http", "MB");
     private final Metric usedMemory = new Metric("memory added, with " + OBJECTS + " objects", "MB");
     private final Metric create = new Metric("create a ConfigMap", "ms");
     private final Metric list = new Metric("list " + OBJECTS + " ConfigMaps", "ms");
@@ -41,7 +42,7 @@ public final class KubernetesBench {
         var bench = new KubernetesBench();
         bench.run(Path.of(args[0]), Path.of(args[1]), Path.of(args[2]));
         Metric.print(
-                List.of(bench.idleMemory, bench.usedMemory, bench.create, bench.list, bench.watch),
+                List.of(bench.idleMemory, bench.httpMemory, bench.usedMemory, bench.create, bench.list, bench.watch),
                 List.of(args).contains("--json"));
     }
 
@@ -58,6 +59,10 @@ public final class KubernetesBench {
             }
             ComponentCost.pass(SETTLING);
             double baseline = ComponentCost.residentMegabytes(node.pid());
+            TestNetwork.direct(node, "http");
+            TestNetwork.awaitActive(node, "http");
+            ComponentCost.pass(SETTLING);
+            httpMemory.ours(ComponentCost.residentMegabytes(node.pid()) - baseline);
             TestNetwork.direct(node, "kubernetes");
             TestNetwork.awaitActive(node, "kubernetes");
             Path kubeconfig = Files.writeString(
@@ -66,7 +71,7 @@ public final class KubernetesBench {
             try (var ours = new KubernetesClient(kubeconfig);
                     var theirs = new KubernetesClient(genuine.kubeconfig())) {
                 for (KubernetesClient client : List.of(ours, theirs)) {
-                    client.get("/openapi/v3/apis/apps/v1");
+                    client.get("/openapi/v3/apis/apps/v1").ok();
                     client.send("POST", "/api/v1/namespaces/default/configmaps", configMap("first", VALUE))
                             .ok();
                 }

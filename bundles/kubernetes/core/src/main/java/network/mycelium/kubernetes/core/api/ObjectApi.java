@@ -47,6 +47,8 @@ public final class ObjectApi {
     /// @param gone false if it waits for finalizers
     public record Deleted(JsonObject object, boolean gone) {}
 
+    private record Written(JsonObject object, boolean changed) {}
+
     /// @param uids random, and thread-safe
     public ObjectApi(ObjectStore store, WritePolicy policy, InstantSource clock, Supplier<UUID> uids) {
         this.store = store;
@@ -71,10 +73,10 @@ public final class ObjectApi {
         if (!given.text("metadata", "resourceVersion").isEmpty()) {
             throw StatusException.badRequest("resourceVersion should not be set on objects to be created");
         }
-        return retrying(() -> {
+        return optimistic(options, () -> {
             JsonObject object = ObjectRules.withDefaults(kind, withoutStatus(kind, named(given)));
             object = ManagedFields.update(kind, Optional.empty(), object, manager(options, ""));
-            return insert(ObjectKey.of(object), object, options);
+            return new Written(insert(ObjectKey.of(object), object, options), true);
         });
     }
 
@@ -95,16 +97,13 @@ public final class ObjectApi {
         Kind kind = key.kind();
         requireWritable(kind);
         boolean scale = subresource.equals(SCALE);
-        JsonObject result = retrying(() -> {
+        JsonObject result = optimistic(options, () -> {
             JsonObject stored = require(key);
             JsonObject given = scale ? Scales.applied(stored, change.apply(Scales.of(stored))) : change.apply(stored);
             JsonObject object = prepared(key, subresource, given, stored, options);
-            return replace(
-                    key,
-                    subresource,
-                    ManagedFields.update(kind, Optional.of(stored), object, manager(options, subresource)),
-                    stored,
-                    options);
+            object = ManagedFields.update(kind, Optional.of(stored), object, manager(options, subresource));
+            object = replace(key, subresource, object, stored, options);
+            return new Written(object, !object.equals(stored));
         });
         return scale ? Scales.of(result) : result;
     }
@@ -244,6 +243,24 @@ public final class ObjectApi {
     private ManagedFields.Manager manager(WriteOptions options, String subresource) {
         return new ManagedFields.Manager(
                 options.manager(), subresource, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /// Saves the round trip of a sync if the write succeeds, because the store compares its version. A failure, or a
+    /// write that changes nothing, may be due to an outdated view.
+    private JsonObject optimistic(WriteOptions options, Supplier<Written> write) {
+        if (!options.dryRun()) {
+            try {
+                Written result = write.get();
+                if (result.changed()) {
+                    return result.object();
+                }
+            } catch (StatusException e) {
+                if (e.code() >= 500) {
+                    throw e;
+                }
+            }
+        }
+        return retrying(write).object();
     }
 
     /// Repeats a write that another write overtook. A conflict that the client caused recurs on an unchanged store.

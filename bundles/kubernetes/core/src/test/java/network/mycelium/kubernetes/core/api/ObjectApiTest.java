@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mycelium.kubernetes.core.object.FieldSelector;
 import network.mycelium.kubernetes.core.object.FieldValidation;
@@ -21,6 +24,7 @@ import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.LabelSelector;
 import network.mycelium.kubernetes.core.object.Metadata;
 import network.mycelium.kubernetes.core.object.ObjectKey;
+import network.mycelium.kubernetes.core.store.CachedStore;
 import network.mycelium.kubernetes.core.store.ControllerWrites;
 import network.mycelium.kubernetes.core.store.MemoryStore;
 import org.junit.jupiter.api.BeforeEach;
@@ -209,5 +213,46 @@ class ObjectApiTest {
         assertThatThrownBy(() -> delete(key, DeleteOptions.Propagation.ORPHAN)).hasMessageContaining("cannot outlive");
         assertThat(store.get(key).filter(object -> !Metadata.isTerminating(object)))
                 .isPresent();
+    }
+
+    @Test
+    void a_write_is_judged_by_the_current_state_even_if_the_view_lags() {
+        List<Runnable> unseen = new ArrayList<>();
+        var lagging = new CachedStore() {
+            @Override
+            public void sync() {
+                unseen.forEach(Runnable::run);
+                unseen.clear();
+            }
+
+            @Override
+            public JsonObject put(JsonObject object, long version) {
+                sync();
+                requireVersion(ObjectKey.of(object), version);
+                cache().apply(revision() + 1, ObjectKey.of(object), Optional.of(object), 0);
+                return get(ObjectKey.of(object)).orElseThrow();
+            }
+
+            @Override
+            public void remove(ObjectKey key, long version) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public boolean isWritable() {
+                return true;
+            }
+        };
+        Consumer<JsonObject> elsewhere = object -> unseen.add(
+                () -> lagging.cache().apply(lagging.revision() + 1, ObjectKey.of(object), Optional.of(object), 0));
+        var behind = new ObjectApi(lagging, WritePolicy.NONE, clock, UUID::randomUUID);
+        JsonObject body = Kind.CONFIG_MAP.newObject("default", "a").with("data", object("k", "1"));
+
+        elsewhere.accept(store.get(ObjectKey.ofNamespace("default")).orElseThrow());
+        JsonObject created = behind.create(Kind.CONFIG_MAP, "default", body, OPTIONS);
+        elsewhere.accept(created.with("data", object("k", "2")));
+        behind.update(key("a"), "", body, OPTIONS);
+        lagging.sync();
+        assertThat(lagging.get(key("a")).orElseThrow().text("data", "k")).isEqualTo("1");
     }
 }

@@ -12,6 +12,7 @@ import network.mycelium.containers.Deployments;
 import network.mycelium.containers.Replicas;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statements;
+import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.store.ControllerWrites;
 import network.mycelium.kubernetes.core.store.ObjectStore;
@@ -32,6 +33,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class SignerComponent implements HealthCheck {
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration SPACING = Duration.ofMillis(100);
+    /// ConfigMaps and Secrets come in bursts, and few of them change a workload.
+    private static final Duration DATA_SPACING = Duration.ofSeconds(1);
     /// Native state is polled: often for a while after each change, and rarely if nothing is deployed.
     private static final Duration BUSY = Duration.ofMillis(300);
 
@@ -98,15 +101,20 @@ public final class SignerComponent implements HealthCheck {
         this.election = new Election(coordination, "workloads", host.id().toString());
         this.stopListening = store.listen(change -> {
             if (term != null && WorkloadController.isRelevant(change)) {
-                wake();
+                Kind kind = change.key().kind();
+                wake(kind == Kind.CONFIG_MAP || kind == Kind.SECRET ? DATA_SPACING : SPACING);
             }
         });
         loop.start();
     }
 
     private void wake() {
+        wake(SPACING);
+    }
+
+    private void wake(Duration spacing) {
         changed = System.nanoTime();
-        loop.wakeSpaced(SPACING);
+        loop.wakeSpaced(spacing);
     }
 
     private Duration pass() throws InterruptedException {
