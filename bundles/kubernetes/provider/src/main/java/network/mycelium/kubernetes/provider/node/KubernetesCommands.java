@@ -77,7 +77,7 @@ public final class KubernetesCommands implements CommandGroup {
                 Command.named("status", "Show the address of the Kubernetes API and the size of its store")
                         .access(Access.READ_ONLY)
                         .answers(
-                                "{listens:text?, ready:boolean, writable:boolean, objects:integer, bytes:integer, maxBytes:integer, "
+                                "{listens:text?, ready:flag, writable:flag, objects:integer, bytes:integer, maxBytes:integer, "
                                         + "revision:integer, watches:integer, ignored:integer, problem:text?}")
                         .runs(_ -> Table.single(server.status())),
                 Command.named("workloads", "List the Kubernetes workloads of all namespaces")
