@@ -98,6 +98,12 @@ public final class KubernetesClient implements AutoCloseable {
                 response.statusCode(), response.body(), response.headers().allValues("Warning"));
     }
 
+    /// The body of a response in a binary format.
+    public byte[] bytes(String path, String mediaType) throws IOException, InterruptedException {
+        return client.send(request("GET", path, "", "Accept", mediaType), HttpResponse.BodyHandlers.ofByteArray())
+                .body();
+    }
+
     /// The lines of a long response, such as the events of a watch. Closing the reader disconnects.
     public BufferedReader lines(String path) throws IOException, InterruptedException {
         InputStream body = client.send(request("GET", path, ""), HttpResponse.BodyHandlers.ofInputStream())

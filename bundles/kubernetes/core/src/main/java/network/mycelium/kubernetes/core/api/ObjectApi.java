@@ -152,6 +152,7 @@ public final class ObjectApi {
                             .formatted(key.namespace()));
         }
         JsonObject object = SystemFields.created(key.kind(), given, uids.get(), clock.instant());
+        object = ObjectRules.withGenerated(key.kind(), object, Optional.empty());
         validate(key, object, Optional.empty());
         if (store.get(key).isPresent()) {
             throw StatusException.alreadyExists(key);
@@ -169,7 +170,7 @@ public final class ObjectApi {
 
     private JsonObject replace(
             ObjectKey key, String subresource, JsonObject given, JsonObject stored, WriteOptions options) {
-        JsonObject object = given;
+        JsonObject object = ObjectRules.withGenerated(key.kind(), given, Optional.of(stored));
         validate(key, object, Optional.of(stored));
         if (!subresource.equals("status")) {
             object = SystemFields.withGeneration(

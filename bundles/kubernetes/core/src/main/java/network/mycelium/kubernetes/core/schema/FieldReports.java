@@ -17,6 +17,7 @@ final class FieldReports {
     static void report(String problem, List<String> paths, FieldValidation validation, Consumer<String> warnings) {
         List<String> texts = paths.stream()
                 .distinct()
+                .sorted()
                 .map(path -> problem + " field " + Json.write(path.substring(0, Math.min(path.length(), MAX_PATH))))
                 .toList();
         if (validation == FieldValidation.WARN) {

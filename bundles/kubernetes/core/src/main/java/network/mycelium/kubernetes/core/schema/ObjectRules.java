@@ -8,10 +8,11 @@ import network.mycelium.kubernetes.core.object.FieldError;
 import network.mycelium.kubernetes.core.object.FieldValidation;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
-import network.mycelium.kubernetes.core.object.Metadata;
 import network.mycelium.kubernetes.core.schema.type.Defaults;
 import network.mycelium.kubernetes.core.schema.type.Normalizer;
 import network.mycelium.kubernetes.core.schema.type.Schemas;
+import network.mycelium.kubernetes.core.schema.validation.GeneratedFields;
+import network.mycelium.kubernetes.core.schema.validation.Validator;
 
 /// The schema, defaults and validation of each kind, as Kubernetes has them.
 public final class ObjectRules {
@@ -38,12 +39,23 @@ public final class ObjectRules {
         return Defaults.apply(Schemas.of(kind), object);
     }
 
+    /// Adds what the server derives and no manager owns, such as the selector of a Job and the IP family of a Service.
+    ///
+    /// @param object with its defaults and its `uid`
+    /// @param stored empty for a creation
+    public static JsonObject withGenerated(Kind kind, JsonObject object, Optional<JsonObject> stored) {
+        return GeneratedFields.add(kind, object, stored);
+    }
+
     /// Validates an object with its defaults, including its metadata and its immutable fields.
     ///
     /// @param stored empty for a creation
+    /// @return at most 100 errors
     public static List<FieldError> validate(Kind kind, JsonObject object, Optional<JsonObject> stored) {
-        return Metadata.name(object).isEmpty()
-                ? List.of(FieldError.required("metadata.name", "name or generateName is required"))
-                : List.of();
+        // A controller may have stored it without its defaults.
+        return Validator.validate(
+                kind,
+                object,
+                stored.map(old -> withDefaults(kind, normalize(kind, old, FieldValidation.IGNORE, _ -> {}))));
     }
 }

@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
-import network.mycelium.kubernetes.core.object.Metadata;
+import network.mycelium.kubernetes.core.schema.table.Column;
+import network.mycelium.kubernetes.core.schema.table.Columns;
 
 /// The columns that `kubectl get` prints.
 public final class Tables {
@@ -12,12 +13,13 @@ public final class Tables {
 
     /// The `columnDefinitions` of a table.
     public static List<JsonObject> columns(Kind kind) {
-        return List.of(JsonObject.object(
-                "name", "Name", "type", "string", "format", "name", "description", "", "priority", 0));
+        return Columns.of(kind).stream().map(Column::definition).toList();
     }
 
     /// The `cells` of an object's row.
     public static List<Object> cells(Kind kind, JsonObject object, Instant now) {
-        return List.of(Metadata.name(object));
+        return Columns.of(kind).stream()
+                .map(column -> JsonObject.freeze(column.cell().apply(object, now)))
+                .toList();
     }
 }

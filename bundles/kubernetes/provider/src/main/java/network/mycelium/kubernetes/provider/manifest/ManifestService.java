@@ -20,6 +20,7 @@ import network.mycelium.kubernetes.core.object.Metadata;
 import network.mycelium.kubernetes.core.object.ObjectKey;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.schema.Manifests;
+import network.mycelium.kubernetes.core.schema.ObjectRules;
 import network.mycelium.kubernetes.core.store.ObjectView;
 import network.mycelium.kubernetes.provider.manifest.ManifestSet.Entry;
 import org.osgi.service.component.annotations.Activate;
@@ -54,6 +55,8 @@ public final class ManifestService implements ManifestDeployer {
 
     /// As for a native deployment, the file overrides what other clients have set.
     private static Outcome apply(ObjectApi target, Entry entry, Consumer<String> warnings) {
+        // This names all unknown fields, and more clearly than server-side apply does.
+        ObjectRules.normalize(entry.key().kind(), entry.object(), FieldValidation.STRICT, warnings);
         Optional<JsonObject> before = target.view().get(entry.key());
         ObjectApi.Applied applied = target.apply(
                 entry.key(),

@@ -198,7 +198,15 @@ public final class StrategicMerge {
             }
         }
         List<?> merged = patch.has(name) ? (List<?>) value(field, target.isEmpty() ? null : target, changes) : target;
-        return ListOrder.arranged(merged, order, target, key);
+        // In Kubernetes, as many new items as the patch deletes count as the last stored ones.
+        Set<Object> remaining = ListOrder.positions(merged, key).keySet();
+        Set<Object> old = ListOrder.positions(target, key).keySet();
+        List<Object> stored = Stream.<Object>concat(
+                        target.stream().filter(item -> remaining.contains(key.apply(item))),
+                        changes.stream().filter(item -> directive(item) == null && !old.contains(key.apply(item))))
+                .limit(target.size())
+                .toList();
+        return ListOrder.arranged(merged, order, stored, key);
     }
 
     /// Null if the item has none.

@@ -1,0 +1,2 @@
+/// The schema as OpenAPI documents.
+package network.mycelium.kubernetes.core.schema.openapi;

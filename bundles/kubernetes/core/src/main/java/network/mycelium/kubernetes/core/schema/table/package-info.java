@@ -1,0 +1,2 @@
+/// The columns of `kubectl get`.
+package network.mycelium.kubernetes.core.schema.table;
