@@ -6,6 +6,7 @@ import java.util.Optional;
 /// How a node prepares the containers of a replica where Kubernetes differs from Docker.
 ///
 /// @param replicaName what the names of replicas begin with; empty for the deployment's name
+/// @param subdomain the service below which `/etc/hosts` has the full name of a replica; may be empty
 /// @param expandVariables whether `$(NAME)` is replaced in projected variables, commands and arguments
 /// @param ignoreImageVolumes whether the image's `VOLUME` paths stay in the container's own file system
 /// @param nonRoot whether a container is refused unless its user is a number other than 0
@@ -13,6 +14,7 @@ import java.util.Optional;
 /// @param groups further groups of every container
 public record ReplicaSetup(
         String replicaName,
+        String subdomain,
         boolean expandVariables,
         boolean ignoreImageVolumes,
         boolean nonRoot,
@@ -20,7 +22,7 @@ public record ReplicaSetup(
         List<Long> groups,
         List<Projection> projections) {
     public static final ReplicaSetup NONE =
-            new ReplicaSetup("", false, false, false, Optional.empty(), List.of(), List.of());
+            new ReplicaSetup("", "", false, false, false, Optional.empty(), List.of(), List.of());
 
     /// A secret that contains several variables or files, for one container. Its changes restart nothing.
     ///

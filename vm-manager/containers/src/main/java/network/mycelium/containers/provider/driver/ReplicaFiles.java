@@ -46,7 +46,7 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
         String host = Files.exists(HOST_RESOLVER) ? Files.readString(HOST_RESOLVER, StandardCharsets.ISO_8859_1) : "";
         Map<String, String> files = Map.of(
                 "resolv.conf", withSearchDomains(resolver, host),
-                "hosts", hosts(deployment, number, place),
+                "hosts", fullName(deployment, number, place, domain) + hosts(deployment, number, place),
                 "hostname", Specs.hostname(deployment, number) + "\n");
         Files.createDirectories(directory);
         List<Mount> mounts = new ArrayList<>();
@@ -57,6 +57,15 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
                     path, "/etc/" + file.getKey(), deployment.security().readOnly(), false));
         }
         return mounts;
+    }
+
+    /// `hostname -f` prints the first name on the first line with the host name.
+    private static String fullName(Deployment deployment, int number, Attachment place, String domain) {
+        String subdomain = deployment.setup().subdomain();
+        return subdomain.isEmpty()
+                ? ""
+                : "%1$s %2$s.%3$s.%4$s.svc.%5$s %2$s\n"
+                        .formatted(place.own().getHostAddress(), Specs.hostname(deployment, number), subdomain, deployment.namespace(), domain);
     }
 
     static String hosts(Deployment deployment, int number, Attachment place) {

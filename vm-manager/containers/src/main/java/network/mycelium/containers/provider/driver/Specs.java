@@ -154,6 +154,7 @@ public final class Specs {
         Map<String, String> known = new HashMap<>(deployment.program().environment());
         known.put("MYCELIUM_REPLICA", deployment.replicaName(number));
         known.put("MYCELIUM_NODE_NAME", node);
+        known.put("MYCELIUM_ORDINAL", Integer.toString(number - 1));
         known.put(
                 "MYCELIUM_ADDRESS",
                 ServiceAddresses.ofReplica(deployment, number).orElse(""));

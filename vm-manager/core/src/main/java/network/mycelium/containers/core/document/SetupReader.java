@@ -27,6 +27,7 @@ final class SetupReader {
         DiscoveryReader.check(fields, "groups", groups, GROUP, "a group ID");
         var setup = new ReplicaSetup(
                 DeploymentReader.name(fields, "replicaName", ""),
+                DeploymentReader.name(fields, "subdomain", ""),
                 fields.truth("expandVariables", false),
                 fields.truth("ignoreImageVolumes", false),
                 fields.truth("nonRoot", false),

@@ -307,4 +307,17 @@ class CompilationTest {
         assertThat(cluster.signed(Kind.DEPLOYMENT, "web").isTrue("security", "userNamespace"))
                 .isTrue();
     }
+
+    @Test
+    void pods_stay_isolated_while_a_template_with_other_labels_waits() {
+        cluster.apply("kind: NetworkPolicy\nmetadata: {name: web}\nspec: {podSelector: {matchLabels: {tier: a}}}\n");
+        String labels = "template: {metadata: {labels: {";
+        cluster.apply(workload("Deployment", "web", "", "", "").replace(labels, labels + "tier: a, "));
+        cluster.settle();
+
+        JsonObject document = compile("", "envFrom: [{secretRef: {name: absent}}]");
+
+        assertThat(document.pairs("labels")).containsKey("tier");
+        assertThat(document.texts("access", "services")).containsExactly("-.-");
+    }
 }

@@ -35,6 +35,7 @@ record DownwardValues(Compilation compilation) {
                             default -> "$(MYCELIUM_REPLICA)";
                         };
                     case "metadata.annotations['batch.kubernetes.io/job-completion-index']" -> "$(MYCELIUM_JOB_INDEX)";
+                    case "metadata.labels['apps.kubernetes.io/pod-index']" -> workload.kind() == Kind.STATEFUL_SET ? "$(MYCELIUM_ORDINAL)" : null;
                     default -> null;
                 });
     }
@@ -61,7 +62,7 @@ record DownwardValues(Compilation compilation) {
         JsonObject metadata =
                 Annotations.restored(workload.template(), JsonObject.EMPTY).child("metadata");
         Matcher entry = ENTRY.matcher(field);
-        if (perPod(field).isPresent() || field.contains("apps.kubernetes.io/pod-index")) {
+        if (perPod(field).isPresent()) {
             return Optional.empty();
         }
         if (entry.matches()) {

@@ -54,6 +54,10 @@ final class WorkloadCompiler {
         fields.put("setup", setup());
         fields.putAll(sandbox());
         fields.putAll(workload.runsToCompletion() ? job() : service());
+        if (!compilation.signed().isEmpty() && (findings.obstacle().isPresent() || workload.spec().isTrue("paused"))) {
+            // The pods of the signed template keep running, so their labels decide who may connect.
+            fields.put("access", rules.access(compilation.signed().pairs("labels")));
+        }
         JsonObject owner = object("template", compilation.hash(), "claims", volumes.templateSources());
         return CompiledObject.of(workload.object(), JsonObject.from(fields), owner, compilation.values(), findings);
     }
@@ -119,6 +123,7 @@ final class WorkloadCompiler {
                         workload.kind() == Kind.STATEFUL_SET
                                 ? label(workload.key().name())
                                 : null)
+                .with("subdomain", workload.spec().text("serviceName").isEmpty() ? null : workload.spec().get("serviceName"))
                 .with("projections", orNull(compilation.projections()));
     }
 
