@@ -65,7 +65,12 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
         return subdomain.isEmpty()
                 ? ""
                 : "%1$s %2$s.%3$s.%4$s.svc.%5$s %2$s\n"
-                        .formatted(place.own().getHostAddress(), Specs.hostname(deployment, number), subdomain, deployment.namespace(), domain);
+                        .formatted(
+                                place.own().getHostAddress(),
+                                Specs.hostname(deployment, number),
+                                subdomain,
+                                deployment.namespace(),
+                                domain);
     }
 
     static String hosts(Deployment deployment, int number, Attachment place) {

@@ -35,7 +35,8 @@ record DownwardValues(Compilation compilation) {
                             default -> "$(MYCELIUM_REPLICA)";
                         };
                     case "metadata.annotations['batch.kubernetes.io/job-completion-index']" -> "$(MYCELIUM_JOB_INDEX)";
-                    case "metadata.labels['apps.kubernetes.io/pod-index']" -> workload.kind() == Kind.STATEFUL_SET ? "$(MYCELIUM_ORDINAL)" : null;
+                    case "metadata.labels['apps.kubernetes.io/pod-index']" ->
+                        workload.kind() == Kind.STATEFUL_SET ? "$(MYCELIUM_ORDINAL)" : null;
                     default -> null;
                 });
     }

@@ -54,7 +54,8 @@ final class WorkloadCompiler {
         fields.put("setup", setup());
         fields.putAll(sandbox());
         fields.putAll(workload.runsToCompletion() ? job() : service());
-        if (!compilation.signed().isEmpty() && (findings.obstacle().isPresent() || workload.spec().isTrue("paused"))) {
+        if (!compilation.signed().isEmpty()
+                && (findings.obstacle().isPresent() || workload.spec().isTrue("paused"))) {
             // The pods of the signed template keep running, so their labels decide who may connect.
             fields.put("access", rules.access(compilation.signed().pairs("labels")));
         }
@@ -123,7 +124,11 @@ final class WorkloadCompiler {
                         workload.kind() == Kind.STATEFUL_SET
                                 ? label(workload.key().name())
                                 : null)
-                .with("subdomain", workload.spec().text("serviceName").isEmpty() ? null : workload.spec().get("serviceName"))
+                .with(
+                        "subdomain",
+                        workload.spec().text("serviceName").isEmpty()
+                                ? null
+                                : workload.spec().get("serviceName"))
                 .with("projections", orNull(compilation.projections()));
     }
 
