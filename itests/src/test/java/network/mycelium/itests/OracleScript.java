@@ -85,7 +85,7 @@ final class OracleScript {
                 .replaceAll(name -> Matcher.quoteReplacement(variables.get(name.group())));
     }
 
-    /// One JSON value or several, with sorted names. Periodic bookmarks come at the server's own times.
+    /// One JSON value or several, with sorted names.
     private static String canonical(String body) {
         if (!body.startsWith("{")) {
             return body;
@@ -94,10 +94,7 @@ final class OracleScript {
         var text = new StringBuilder();
         while (values.nextClean() != 0) {
             values.back();
-            String value = sorted(new JSONObject(values).toMap()).toString();
-            if (!value.contains("BOOKMARK") || value.contains("initial-events-end")) {
-                text.append(value).append('\n');
-            }
+            text.append(sorted(new JSONObject(values).toMap())).append('\n');
         }
         return text.toString();
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Access, watches and connections, through the real listener. `OracleIT` compares the rest with kube-apiserver.
 @Tag("slow")
-@Timeout(120)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ApiServerTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
@@ -162,7 +162,9 @@ class ApiServerTest {
     @Test
     void a_stalled_watcher_delays_nobody_and_is_told_that_it_fell_behind() throws Exception {
         try (Socket stalled = server.client.connect(MAPS + "?watch=1", "Connection: close")) {
-            await().until(() -> server.server.watches() == 1);
+            assertThat(stalled.getInputStream().read())
+                    .as("the response has begun")
+                    .isEqualTo('H');
             String large = "x".repeat(200_000);
             try (BufferedReader prompt = server.client.lines(MAPS + "?watch=1&fieldSelector=metadata.name=last")) {
                 for (int i = 0; i < 100; i++) {
@@ -248,5 +250,19 @@ class ApiServerTest {
                         .equals("b")));
         socket.sendClose(1000, "").join();
         await().until(() -> server.server.watches() == 0);
+    }
+
+    @Test
+    void bookmarks_mark_the_end_of_the_initial_events_and_the_version_to_resume_from() throws Exception {
+        long version = Metadata.version(server.writes.upsert(map("a", "1")));
+        server.writes.upsert(Kind.LEASE.newObject("default", "unrelated"));
+        String watch = MAPS + "?watch=1&timeoutSeconds=1&allowWatchBookmarks=true&sendInitialEvents=true";
+        List<JsonObject> events =
+                server.client.get(watch).body().lines().map(JsonObject::parse).toList();
+
+        assertThat(events).extracting(event -> event.text("type")).containsExactly("ADDED", "BOOKMARK", "BOOKMARK");
+        assertThat(Metadata.annotations(events.get(1).child("object")))
+                .containsEntry("k8s.io/initial-events-end", "true");
+        assertThat(Metadata.version(events.getLast().child("object"))).isGreaterThan(version);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import network.mycelium.kubernetes.core.object.FieldError;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
@@ -102,7 +103,7 @@ final class MetadataChecks {
         finalizers.forbiddenIf(
                 stored.has("deletionTimestamp") && !added.isEmpty(),
                 "no new finalizers can be added if the object is being deleted, found new finalizers "
-                        + Json.write(added));
+                        + added.stream().map(Json::write).collect(Collectors.joining(", ", "[]string{", "}")));
     }
 
     static void requirement(Checked requirement) {
