@@ -21,6 +21,7 @@ public record FieldSet(boolean member, SortedMap<String, FieldSet> children) {
     public static final FieldSet EMPTY = new FieldSet(false, Collections.emptySortedMap());
     static final FieldSet LEAF = new FieldSet(true, Collections.emptySortedMap());
     private static final String SELF = ".";
+    private static final int MAX_PATH = 1024;
 
     /// @param children becomes part of the set
     static FieldSet of(boolean member, SortedMap<String, FieldSet> children) {
@@ -107,7 +108,11 @@ public record FieldSet(boolean member, SortedMap<String, FieldSet> children) {
                         .filter(child -> child.getValue().member)
                         .map(child -> text(child.getKey())),
                 children.entrySet().stream()
-                        .flatMap(child -> child.getValue().paths().map(rest -> text(child.getKey()) + rest)));
+                        .flatMap(child -> child.getValue().paths().map(rest -> abridged(text(child.getKey()) + rest))));
+    }
+
+    private static String abridged(String path) {
+        return path.substring(0, Math.min(path.length(), MAX_PATH));
     }
 
     static String text(String step) {

@@ -13,9 +13,9 @@ final class ListOrder {
 
     /// The items that the patch names come in its order. Each of the others precedes the first of those that it
     /// preceded in the stored list. So new items come first, unless the patch names earlier ones.
-    static List<Object> arranged(List<?> merged, List<?> patch, List<?> stored, Function<Object, Object> key) {
-        Map<Object, Integer> inPatch = positions(patch, key);
-        Map<Object, Integer> inStored = positions(stored, key);
+    static List<Object> arranged(List<?> merged, List<?> patch, List<?> stored, Function<Object, String> key) {
+        Map<String, Integer> inPatch = positions(patch, key);
+        Map<String, Integer> inStored = positions(stored, key);
         List<Object> named = new ArrayList<>();
         List<Object> others = new ArrayList<>();
         merged.forEach(item -> (inPatch.containsKey(key.apply(item)) ? named : others).add(item));
@@ -36,8 +36,8 @@ final class ListOrder {
     }
 
     /// The index of the first item with each key.
-    static Map<Object, Integer> positions(List<?> items, Function<Object, Object> key) {
-        Map<Object, Integer> positions = new HashMap<>();
+    static Map<String, Integer> positions(List<?> items, Function<Object, String> key) {
+        Map<String, Integer> positions = new HashMap<>();
         for (int i = 0; i < items.size(); i++) {
             positions.putIfAbsent(key.apply(items.get(i)), i);
         }

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.StatusException;
@@ -16,6 +18,7 @@ import network.mycelium.kubernetes.core.schema.type.Field;
 import network.mycelium.kubernetes.core.schema.type.Field.Trait;
 import network.mycelium.kubernetes.core.schema.type.Struct;
 import network.mycelium.kubernetes.core.schema.type.Type;
+import network.mycelium.node.command.Json;
 
 /// Strategic merge patch: a merge patch that merges the lists for which the schema says so, and has directives.
 public final class StrategicMerge {
@@ -76,8 +79,7 @@ public final class StrategicMerge {
         });
         patch.forEach((name, value) -> {
             if (name.startsWith(DELETE_FROM) && value instanceof List<?> deleted) {
-                result.computeIfPresent(
-                        name.substring(DELETE_FROM.length()), (_, old) -> without(old, new HashSet<>(deleted)));
+                result.computeIfPresent(name.substring(DELETE_FROM.length()), (_, old) -> without(old, texts(deleted)));
             }
         });
         return JsonObject.from(result);
@@ -87,19 +89,24 @@ public final class StrategicMerge {
         return name.equals(RETAIN_KEYS) || name.startsWith(ORDER) || name.startsWith(DELETE_FROM);
     }
 
-    private Object without(Object value, Set<?> deleted) {
+    /// Items are compared as text, because a hash table is slow for objects whose hash codes collide.
+    private static Set<String> texts(List<?> items) {
+        return items.stream().map(Json::write).collect(Collectors.toSet());
+    }
+
+    private Object without(Object value, Set<String> deleted) {
         if (!(value instanceof List<?> list)) {
             return value;
         }
         count(list.size());
-        return list.stream().filter(item -> !deleted.contains(item)).toList();
+        return list.stream().filter(item -> !deleted.contains(Json.write(item))).toList();
     }
 
-    private static Set<?> retained(JsonObject patch) {
-        if (!(patch.get(RETAIN_KEYS) instanceof List<?> list)) {
+    private static Set<String> retained(JsonObject patch) {
+        if (!(patch.get(RETAIN_KEYS) instanceof List)) {
             throw StatusException.badRequest("invalid patch format of retainKeys");
         }
-        Set<?> names = new HashSet<>(list);
+        Set<String> names = new HashSet<>(patch.texts(RETAIN_KEYS));
         patch.forEach((name, value) -> {
             if (value != null && !isDirective(name) && !names.contains(name)) {
                 throw StatusException.badRequest("invalid patch format of retainKeys");
@@ -148,12 +155,12 @@ public final class StrategicMerge {
         count(target.size() + patch.size());
         List<?> changes = patch.stream().filter(item -> directive(item) == null).toList();
         if (field.keys().isEmpty()) {
-            List<Object> union = Stream.<Object>concat(target.stream(), patch.stream())
-                    .distinct()
-                    .toList();
-            return ListOrder.arranged(union, patch, target, item -> item);
+            Map<String, Object> distinct = new LinkedHashMap<>();
+            Stream.concat(target.stream(), patch.stream()).forEach(item -> distinct.put(Json.write(item), item));
+            List<Object> union = new ArrayList<>(distinct.values());
+            return ListOrder.arranged(union, patch, target, Json::write);
         }
-        Set<Object> deleted = new HashSet<>();
+        Set<String> deleted = new HashSet<>();
         boolean replace = false;
         for (Object item : patch) {
             switch (directive(item)) {
@@ -170,7 +177,7 @@ public final class StrategicMerge {
                 .filter(item -> !deleted.contains(key(field, item)))
                 .toList();
         List<Object> merged = new ArrayList<>(kept);
-        Map<Object, Integer> positions = ListOrder.positions(kept, item -> key(field, item));
+        Map<String, Integer> positions = ListOrder.positions(kept, item -> key(field, item));
         for (Object change : changes) {
             Integer position = positions.putIfAbsent(key(field, change), merged.size());
             if (position == null) {
@@ -185,7 +192,8 @@ public final class StrategicMerge {
 
     private List<?> ordered(Field field, List<?> target, JsonObject patch, String name, List<?> order) {
         count(target.size() + order.size());
-        Function<Object, Object> key = item -> field == null || field.keys().isEmpty() ? item : key(field, item);
+        Function<Object, String> key =
+                item -> field == null || field.keys().isEmpty() ? Json.write(item) : key(field, item);
         List<?> changes = patch.list(name);
         Iterator<?> wanted = order.iterator();
         for (Object change : changes) {
@@ -199,8 +207,8 @@ public final class StrategicMerge {
         }
         List<?> merged = patch.has(name) ? (List<?>) value(field, target.isEmpty() ? null : target, changes) : target;
         // In Kubernetes, as many new items as the patch deletes count as the last stored ones.
-        Set<Object> remaining = ListOrder.positions(merged, key).keySet();
-        Set<Object> old = ListOrder.positions(target, key).keySet();
+        Set<String> remaining = ListOrder.positions(merged, key).keySet();
+        Set<String> old = ListOrder.positions(target, key).keySet();
         List<Object> stored = Stream.<Object>concat(
                         target.stream().filter(item -> remaining.contains(key.apply(item))),
                         changes.stream().filter(item -> directive(item) == null && !old.contains(key.apply(item))))
@@ -216,10 +224,10 @@ public final class StrategicMerge {
                 : null;
     }
 
-    private static Object key(Field list, Object item) {
+    private static String key(Field list, Object item) {
         String key = list.keys().getFirst();
         if (item instanceof JsonObject object && object.has(key)) {
-            return object.get(key);
+            return Json.write(object.get(key));
         }
         throw failure("an item of %s does not contain declared merge key: %s".formatted(list.name(), key));
     }

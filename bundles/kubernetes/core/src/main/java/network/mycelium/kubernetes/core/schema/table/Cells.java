@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.kubernetes.core.object.JsonObject;
@@ -68,8 +69,13 @@ final class Cells {
     }
 
     static boolean hasCondition(JsonObject object, String type) {
+        return trueConditions(object).contains(type);
+    }
+
+    static Set<String> trueConditions(JsonObject object) {
         return object.children("status", "conditions").stream()
-                .anyMatch(condition -> condition.text("type").equals(type)
-                        && condition.text("status").equals("True"));
+                .filter(condition -> condition.text("status").equals("True"))
+                .map(condition -> condition.text("type"))
+                .collect(Collectors.toSet());
     }
 }

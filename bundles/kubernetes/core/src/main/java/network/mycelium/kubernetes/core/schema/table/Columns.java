@@ -163,7 +163,8 @@ public final class Columns {
     private static String gates(JsonObject pod) {
         List<JsonObject> gates = pod.children(SPEC, "readinessGates");
         long open = gates.stream()
-                .filter(gate -> Cells.hasCondition(pod, gate.text("conditionType")))
+                .map(gate -> gate.text("conditionType"))
+                .filter(Cells.trueConditions(pod)::contains)
                 .count();
         return gates.isEmpty() ? NONE : open + "/" + gates.size();
     }

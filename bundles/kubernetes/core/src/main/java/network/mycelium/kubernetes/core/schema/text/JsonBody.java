@@ -14,6 +14,7 @@ public final class JsonBody {
     public static final int MAX_VALUES = 200_000;
 
     private static final int MAX_DUPLICATES = 100;
+    private static final int MAX_PATH = 256;
 
     /// An object or a list that the scan is in.
     private static final class Level {
@@ -118,6 +119,6 @@ public final class JsonBody {
         for (Level level : levels) {
             path.append(level.members == null ? "[" + level.index + "]" : (path.isEmpty() ? "" : ".") + level.name);
         }
-        return path.toString();
+        return path.substring(0, Math.min(path.length(), MAX_PATH));
     }
 }

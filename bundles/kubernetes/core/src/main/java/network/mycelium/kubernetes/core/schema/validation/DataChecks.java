@@ -16,7 +16,7 @@ final class DataChecks {
             List.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
     private static final Pattern QUOTA_RESOURCE = Pattern.compile(
             "((requests|limits)\\.)?(cpu|memory|ephemeral-storage)|(requests\\.)?hugepages-.*|requests\\.storage|pods|resourcequotas"
-                    + "|services(\\.nodeports|\\.loadbalancers)?|replicationcontrollers|secrets|configmaps|persistentvolumeclaims|.*/.*");
+                    + "|services(\\.nodeports|\\.loadbalancers)?|replicationcontrollers|secrets|configmaps|persistentvolumeclaims");
 
     private DataChecks() {}
 
@@ -105,7 +105,7 @@ final class DataChecks {
         for (String name : spec.at("hard").object().keySet()) {
             Checked limit = spec.at("hard").entry(name);
             Formats.check("qualified", limit.with(name));
-            if (!QUOTA_RESOURCE.matcher(name).matches()) {
+            if (!name.contains("/") && !QUOTA_RESOURCE.matcher(name).matches()) {
                 limit.with(name).invalid("must be a standard resource type or fully qualified");
                 limit.with(name).invalid("must be a standard resource for quota");
             }

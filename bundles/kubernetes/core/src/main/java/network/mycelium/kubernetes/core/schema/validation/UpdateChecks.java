@@ -1,7 +1,6 @@
 package network.mycelium.kubernetes.core.schema.validation;
 
 import java.math.BigDecimal;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -94,13 +93,16 @@ final class UpdateChecks {
                         !tolerations(spec.object()).containsAll(tolerations(old)),
                         "existing toleration can not be modified except its tolerationSeconds");
         spec.at("schedulingGates")
-                .forbiddenIf(
-                        !new HashSet<Object>(old.list("schedulingGates"))
-                                .containsAll(spec.object().list("schedulingGates")),
-                        "only deletion is allowed");
+                .forbiddenIf(!gates(old).containsAll(gates(spec.object())), "only deletion is allowed");
         spec.forbiddenIf(
                 !fixedPart(spec.object()).equals(fixedPart(old)),
                 "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)");
+    }
+
+    private static Set<String> gates(JsonObject spec) {
+        return spec.children("schedulingGates").stream()
+                .map(gate -> gate.text("name"))
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> tolerations(JsonObject spec) {
