@@ -22,6 +22,7 @@ import network.mycelium.kubernetes.core.api.GarbageCollector;
 import network.mycelium.kubernetes.core.api.WritePolicy;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
+import network.mycelium.kubernetes.core.object.Metadata;
 import network.mycelium.kubernetes.core.store.MemoryStore;
 import network.mycelium.node.command.Access;
 import network.mycelium.testkit.kubernetes.Kubectl;
