@@ -103,6 +103,10 @@ final class JettyExchange implements Exchange {
 
     @Override
     public void send(int status, String contentType, byte[] body) throws IOException {
+        // A connection with an unread body is closed, and the client has to know that before it sends another request.
+        if (!request.consumeAvailable()) {
+            response.getHeaders().put(HttpHeader.CONNECTION, "close");
+        }
         response.setStatus(status);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
         write(true, ByteBuffer.wrap(body));

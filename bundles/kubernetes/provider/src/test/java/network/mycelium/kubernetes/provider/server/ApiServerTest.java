@@ -266,4 +266,13 @@ class ApiServerTest {
                 .containsEntry("k8s.io/initial-events-end", "true");
         assertThat(Metadata.version(events.getLast().child("object"))).isGreaterThan(version);
     }
+
+    @Test
+    void a_response_to_a_request_whose_body_is_unread_announces_the_end_of_the_connection() throws Exception {
+        try (Socket socket = server.client.connect("/api/v1/widgets", "Content-Length: 10")) {
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .startsWith("HTTP/1.1 404")
+                    .contains("Connection: close");
+        }
+    }
 }
