@@ -35,6 +35,7 @@ class HelmPageIT {
                 KubernetesPages.importImage(network, nginx(version), "nginx:" + version);
             }
 
+            reader.startComponent();
             reader.follow(blocks.get(0));
             assertRuns("1.16.0", 1);
             reader.follow(blocks.get(1));

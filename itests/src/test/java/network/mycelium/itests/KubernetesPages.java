@@ -2,6 +2,7 @@ package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.testing.KubernetesPrograms;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import network.mycelium.testkit.hosts.Host;
 
@@ -20,16 +22,18 @@ import network.mycelium.testkit.hosts.Host;
 final class KubernetesPages {
     final Path directory;
 
+    private final NodeProcess founder;
     private final DocumentedNodes shell;
 
     /// @param programs those that the reader has, such as `helm-4`
     KubernetesPages(ContainerNetwork network, Path directory, String... programs) throws IOException {
+        this.founder = network.nodes.getFirst();
         this.directory = Files.createDirectories(directory);
         String kubeconfig = directory.resolve("mycelium.kubeconfig").toString();
         shell = new DocumentedNodes(directory, NodeProcess.dist(), Map.of("KUBECONFIG", kubeconfig));
         Files.createSymbolicLink(
                 Files.createDirectories(directory.resolve("home/.mycelium")).resolve("node"),
-                network.nodes.getFirst().home);
+                founder.home);
         for (String name : programs) {
             Path program = KubernetesPrograms.path(name);
             Path script = directory.resolve("bin").resolve(program.getFileName().toString());
@@ -54,8 +58,15 @@ final class KubernetesPages {
         network.container("import", layout, name).ok();
     }
 
+    /// A person types slowly enough for the component to start. A test does not.
+    void startComponent() throws Exception {
+        run("mycelium network direct kubernetes");
+        TestNetwork.awaitActive(founder, "kubernetes");
+    }
+
     void connect() throws Exception {
-        run("mycelium network direct kubernetes && mycelium kubeconfig >mycelium.kubeconfig");
+        startComponent();
+        run("mycelium kubeconfig >mycelium.kubeconfig");
     }
 
     /// Saves the first YAML block of a page.
@@ -65,8 +76,7 @@ final class KubernetesPages {
     }
 
     void follow(ConsoleBlock block) throws Exception {
-        List<String> problems = shell.run(block);
-        assertThat(problems).as(this::state).isEmpty();
+        assertNone(shell.run(block));
     }
 
     /// Follows a block on another host, which knows a node as oak.
@@ -78,7 +88,13 @@ final class KubernetesPages {
                     .toList());
             return 0;
         });
-        assertThat(problems).as(this::state).isEmpty();
+        assertNone(problems);
+    }
+
+    private void assertNone(List<String> problems) throws Exception {
+        if (!problems.isEmpty()) {
+            fail("%s%n%s", problems, run("kubectl get all,events -A; mycelium services; true"));
+        }
     }
 
     /// @return its output and errors
@@ -96,7 +112,7 @@ final class KubernetesPages {
 
     void awaitOutput(String command, String expected) {
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(run(command)).as(this::state).isEqualTo(expected));
+                .untilAsserted(() -> assertThat(run(command)).isEqualTo(expected));
     }
 
     /// The names of the pods that a selector matches, once so many are left.
@@ -104,13 +120,5 @@ final class KubernetesPages {
         String list = "kubectl get pods -l %s -o jsonpath='{.items[*].metadata.name}'".formatted(selector);
         awaitOutput(list + " | wc -w", Integer.toString(count));
         return List.of(run(list).split(" "));
-    }
-
-    private String state() {
-        try {
-            return run("kubectl get all,events -A; mycelium services; mycelium node health; true");
-        } catch (Exception e) {
-            return "The state is unknown: " + e;
-        }
     }
 }

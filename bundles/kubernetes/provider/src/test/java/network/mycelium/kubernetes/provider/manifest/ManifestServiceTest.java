@@ -105,6 +105,7 @@ class ManifestServiceTest {
             apiVersion: v1;kind: ConfigMap;metadata: {name: a                      | shop.yaml
             apiVersion: v1;kind: ConfigMap;metadata: {name: a};kind: Secret        | line 22
             apiVersion: v1;kind: ConfigMap;metadata: {name: a};datta: {}           | unknown field "datta"
+            apiVersion: v1;kind: ConfigMap;metadata: {name: A_}                    | metadata.name: Invalid value
             apiVersion: v1;kind: ConfigMap;metadata: {generateName: a}             | metadata.name is not set
             apiVersion: v1;kind: ConfigMap;metadata: {name: a, namespace: absent}  | namespaces "absent" not found
             apiVersion: v1;kind: Namespace;metadata: {name: shop}                  | already defined in shop.yaml, line 15
