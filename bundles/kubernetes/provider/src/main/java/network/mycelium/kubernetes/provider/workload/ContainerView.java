@@ -1,7 +1,6 @@
 package network.mycelium.kubernetes.provider.workload;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.workload.control.NativeView;
 import network.mycelium.kubernetes.core.workload.sign.NativeDeployment;
 import network.mycelium.kubernetes.core.workload.status.NativeNode;
+import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -74,6 +74,7 @@ final class ContainerView implements NativeView {
 
     @Override
     public List<NativeNode> nodes() {
+        NodeAddresses choice = NodeAddresses.ofThisHost();
         return services.director().nodes().stream()
                 .map(node -> {
                     PeerId peer = PeerId.parse(node.peer());
@@ -84,25 +85,19 @@ final class ContainerView implements NativeView {
                             node.name(),
                             node.alive(),
                             node.maintenance().isPresent(),
-                            address(peer),
+                            address(peer, choice),
                             node.roles(),
                             labels);
                 })
                 .toList();
     }
 
-    /// The first IPv4 address at which other hosts may reach a node.
-    private String address(PeerId peer) {
+    private String address(PeerId peer, NodeAddresses choice) {
         Host host = services.host();
         List<Multiaddr> addresses = peer.equals(host.id())
                 ? host.addresses()
                 : host.peer(peer).map(PeerInfo::addresses).orElse(List.of());
-        return addresses.stream()
-                .filter(Multiaddr::isTcp)
-                .flatMap(address -> address.value(Multiaddr.Protocol.IP4).stream())
-                .filter(address -> !InetAddress.ofLiteral(address).isLoopbackAddress())
-                .findFirst()
-                .orElse("");
+        return choice.choose(addresses, host.connection(peer).stream().map(Connection::remote));
     }
 
     @Override
