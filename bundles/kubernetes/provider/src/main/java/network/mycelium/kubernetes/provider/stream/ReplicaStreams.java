@@ -25,6 +25,7 @@ import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.workload.PodReplicas;
 import network.mycelium.kubernetes.provider.server.PodStreams;
 import network.mycelium.kubernetes.provider.stream.CommandSession.Channels;
+import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -115,7 +116,7 @@ public final class ReplicaStreams implements PodStreams {
         running(container);
         var session =
                 new PortForwardSession(request.upgrade(PortForwardSession.PROTOCOLS), () -> replica(container), slots);
-        audit(request, "port-forward", container, "").accept("started");
+        audit(request, "port-forward", container, "");
         session.run();
     }
 
@@ -143,16 +144,24 @@ public final class ReplicaStreams implements PodStreams {
         return deployment.length == 2 ? deployment[1] : "default";
     }
 
-    /// @return receives the outcome
+    /// Records the start of a session.
+    ///
+    /// @return records its outcome
     private Consumer<String> audit(StreamRequest request, String verb, PodContainer container, String detail) {
         String token = request.exchange().grant().map(TokenGrant::name).orElseThrow();
         String what = "%s %s%s".formatted(verb, ObjectKey.of(container.pod()), detail);
-        return outcome -> {
-            try {
-                identity.note(new Deed(token, "", "kubernetes", what, outcome));
-            } catch (IdentityException e) {
-                LOG.log(Level.WARNING, "A session in a pod is missing from the audit log: {0}", e.getMessage());
-            }
-        };
+        // A client that disconnects interrupts its thread, which would abort the write.
+        Consumer<String> log = outcome ->
+                Uninterruptible.run("kubernetes-audit", () -> note(new Deed(token, "", "kubernetes", what, outcome)));
+        log.accept("started");
+        return log;
+    }
+
+    private void note(Deed deed) {
+        try {
+            identity.note(deed);
+        } catch (IdentityException e) {
+            LOG.log(Level.WARNING, "A session in a pod is missing from the audit log: {0}", e.getMessage());
+        }
     }
 }

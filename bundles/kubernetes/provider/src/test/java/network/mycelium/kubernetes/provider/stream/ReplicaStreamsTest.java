@@ -147,7 +147,10 @@ class ReplicaStreamsTest {
                 "a&b=c d");
 
         assertThat(answer).isEqualTo(new Answer(7, "größer\n", "a&b=c d\ncommand terminated with exit code 7\n"));
-        assertThat(audit).containsExactly(new Deed("admin", "", "kubernetes", "exec pods/default/web: sh", "exit 7"));
+        assertThat(audit)
+                .containsExactly(
+                        new Deed("admin", "", "kubernetes", "exec pods/default/web: sh", "started"),
+                        new Deed("admin", "", "kubernetes", "exec pods/default/web: sh", "exit 7"));
         assertThat(kubectl.run("exec", "web", "--", "cat").ok().out())
                 .as("without input")
                 .isEmpty();
@@ -212,8 +215,8 @@ class ReplicaStreamsTest {
 
         clients.getFirst().destroyForcibly();
 
-        await().atMost(SOON).until(() -> !audit.isEmpty());
-        assertThat(audit.getFirst().outcome()).isEqualTo("cancelled");
+        await().atMost(SOON).until(() -> audit.size() == 2);
+        assertThat(audit.getLast().outcome()).isEqualTo("cancelled");
     }
 
     @ParameterizedTest
