@@ -123,7 +123,12 @@ record ServiceState(DerivedState state, CompiledObject compiled, Observation see
                 Kind.ENDPOINT_SLICE, NativeNames.shortened(service, LONGEST_START) + "-ipv4", compiled.source());
         return Metadata.with(Metadata.with(slice, "labels", labels), "generation", 1)
                 .with("addressType", "IPv4")
-                .with("ports", ports())
+                // kubectl describe crashes on a port without this field.
+                .with(
+                        "ports",
+                        ports().stream()
+                                .map(port -> port.with("name", port.text("name")))
+                                .toList())
                 .with("endpoints", endpoints);
     }
 }
