@@ -133,11 +133,15 @@ public record Deployment(
 
     /// The DNS name and host name of a replica. Two revisions that run side by side have different replica names.
     public String replicaName(int number) {
+        return replicaName(setup.replicaName().isEmpty() ? name : setup.replicaName(), number);
+    }
+
+    /// The same with another beginning.
+    public String replicaName(String start, int number) {
         String end = switch (update.strategy()) {
             case ROLLING -> "-" + (replication.stateful() ? number - 1 : number);
             case BLUE_GREEN -> "-%d-r%d".formatted(number, revision);
         };
-        String start = setup.replicaName().isEmpty() ? name : setup.replicaName();
         return start.substring(0, Math.min(start.length(), MAX_LABEL - end.length())) + end;
     }
 

@@ -30,7 +30,8 @@ public record AnnouncedReplica(String node, String name, int number, long revisi
     /// What is told, as attributes of the service.
     public static Map<String, String> attributes(Deployment deployment, int number) {
         Map<String, String> attributes = new HashMap<>();
-        attributes.put(NAME, deployment.replicaName(number));
+        // Only this form can be packed. Readers apply `setup.replicaName` themselves.
+        attributes.put(NAME, deployment.replicaName(deployment.name(), number));
         attributes.put(NUMBER, Integer.toString(number));
         attributes.put(REVISION, Long.toString(deployment.revision()));
         if (!deployment.uid().isEmpty()) {
@@ -55,10 +56,13 @@ public record AnnouncedReplica(String node, String name, int number, long revisi
 
     private static AnnouncedReplica read(Deployment deployment, Instance one) {
         Map<String, String> attributes = one.service().attributes();
+        int number = (int) number(attributes, NUMBER, 9);
         return new AnnouncedReplica(
                 one.node().toString(),
-                attributes.getOrDefault(NAME, deployment.name()),
-                (int) number(attributes, NUMBER, 9),
+                deployment.setup().replicaName().isEmpty()
+                        ? attributes.getOrDefault(NAME, deployment.name())
+                        : deployment.replicaName(number),
+                number,
                 number(attributes, REVISION, 18));
     }
 
