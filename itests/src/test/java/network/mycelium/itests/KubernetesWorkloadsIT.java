@@ -198,8 +198,8 @@ class KubernetesWorkloadsIT {
     }
 
     private boolean signs(int number) throws IOException {
-        NodeProcess.Answer health = network.nodes.get(number).send("node", "health");
-        return (health.out() + health.err()).contains("this node signs");
+        // An unhealthy node prints the details of its checks only as JSON.
+        return network.nodes.get(number).send("node", "health", "--json").out().contains("this node signs");
     }
 
     private static Path manifest(String name) {
