@@ -19,6 +19,15 @@ public record StateCopy(String key, String kind, String name, long bytes, long c
         /// It was set aside, or is incomplete. No instance runs from it.
         RETAINED,
         /// It is the working copy of data that the network stores elsewhere. It pins nothing.
-        CACHE
+        CACHE,
+        /// It is one of several that the component replicates, and has all data. A fenced instance runs only on nodes
+        /// that have such a copy.
+        ///
+        /// @since 1.2
+        IN_SYNC,
+        /// It is one of several that the component replicates, and lacks data.
+        ///
+        /// @since 1.2
+        OUT_OF_SYNC
     }
 }

@@ -73,6 +73,11 @@ public final class Drain {
         if (own.isPresent()) {
             return Optional.of(pinned(directive, own.get(), placement, network));
         }
+        if (placed.contains(network.self()) && placement.movesWithCopy(key)) {
+            String progress = ownership.progress(directive);
+            return Optional.of(new Remaining(
+                    key, false, "moves when another node has a copy" + (progress.isEmpty() ? "" : ": ") + progress));
+        }
         if (placed.contains(network.self())) {
             return Optional.of(new Remaining(key, true, "stays, because its data is on this node"));
         }

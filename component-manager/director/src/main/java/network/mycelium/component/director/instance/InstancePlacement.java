@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import network.mycelium.component.Directive;
@@ -39,6 +41,11 @@ public final class InstancePlacement {
 
     /// The requests of each signed directive, by its key: one, or one for each ordinal.
     private final Map<String, List<PlacementRequest>> signed = new HashMap<>();
+
+    /// For each instance with replicated data, the only nodes that may have it.
+    private final Map<String, List<Site>> withCopies = new HashMap<>();
+    /// Those of these instances for which a selected node could get a copy.
+    private final Set<String> movable = new HashSet<>();
 
     private final DataGroups groups;
 
@@ -77,7 +84,15 @@ public final class InstancePlacement {
                 .filter(site -> Placement.mayRun(directive, site.member))
                 .filter(site -> exclusion(directive, site).isEmpty())
                 .toList();
-        var wish = new PlacementRequest(directive, selected, state.pin(directive), occupancy);
+        List<Site> inSync = InSyncSites.of(directive, selected, sites, state);
+        var wish =
+                new PlacementRequest(directive, inSync.isEmpty() ? selected : inSync, state.pin(directive), occupancy);
+        if (!inSync.isEmpty()) {
+            withCopies.put(directive.key(), inSync);
+            if (selected.stream().anyMatch(site -> site.unfit(directive.key()).isEmpty())) {
+                movable.add(directive.key());
+            }
+        }
         siblings.add(wish);
         wishes.put(directive.key(), wish);
     }
@@ -213,6 +228,16 @@ public final class InstancePlacement {
         return site == null || site.unfit(key).isEmpty();
     }
 
+    /// Whether other nodes have the replicated data of an instance, and this one does not.
+    boolean lacksCopy(String peer, String key) {
+        return withCopies.containsKey(key) && !withCopies.get(key).contains(byPeer.get(peer));
+    }
+
+    /// Whether an instance can leave its node when another one has an in-sync copy.
+    boolean movesWithCopy(String key) {
+        return movable.contains(key);
+    }
+
     /// Whether as many run it well as should, so that another place would be a move.
     public boolean isServed(String key) {
         PlacementRequest wish = wishes.get(key);
@@ -303,6 +328,9 @@ public final class InstancePlacement {
                         && pin.ownedBy(peer).isEmpty())
                 .isPresent()) {
             return "does not have its current data";
+        }
+        if (lacksCopy(peer, key)) {
+            return "has no in-sync copy of its data";
         }
         String lack = site.placed.lack(wish.directive.needs());
         if (!lack.isEmpty()) {

@@ -193,6 +193,7 @@ public final class LocalInstances {
             LiveMember self = view.living().get(view.self());
             boolean mayStay = directive.count() > 0
                     && !isExclusive
+                    && !placement.lacksCopy(view.self(), key)
                     && placement.isFit(view.self(), key)
                     && placement.hasRoomBeside(view.self(), directive)
                     && (self == null || Placement.mayRun(directive, self));

@@ -5,6 +5,7 @@ import java.util.Locale;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.component.state.InstanceStates.Role;
+import network.mycelium.component.state.StateCopy;
 import network.mycelium.identity.MemberHoldings;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.service.component.annotations.Activate;
@@ -37,6 +38,14 @@ public final class StateHoldings implements MemberHoldings {
                 .toList();
     }
 
+    private static boolean isLastInSync(Located held, List<Located> all) {
+        return all.stream()
+                .filter(one -> one.copy().use() == StateCopy.Use.IN_SYNC
+                        && one.copy().name().equals(held.copy().name()))
+                .toList()
+                .equals(List.of(held));
+    }
+
     /// What the network loses with a copy; empty if nothing.
     private static String loss(Located held, List<Located> all) {
         boolean hasStandby = all.stream()
@@ -48,7 +57,9 @@ public final class StateHoldings implements MemberHoldings {
                         ? ""
                         : ": the only current copy, so its replica waits until you choose another copy or an empty one";
             case CACHE -> ": writes since its last save are lost, and its saves stay pinned (`ipfs replicas --of`)";
-            case STANDBY, STALE, RETAINED -> "";
+            case STANDBY ->
+                isLastInSync(held, all) ? ": the only in-sync copy, so its replica waits for `volume force`" : "";
+            case STALE, RETAINED -> "";
         };
     }
 }

@@ -22,6 +22,7 @@ public final class StateView {
 
     private final Map<String, Map<Integer, Binding>> bindings = new HashMap<>();
     private final Map<String, Map<String, Instant>> copies = new HashMap<>();
+    private final Map<String, Map<String, Integer>> inSync = new HashMap<>();
     private final Map<String, Inventory> inventories = new TreeMap<>();
     private final UnaryOperator<String> newest;
 
@@ -39,6 +40,16 @@ public final class StateView {
                 .filter(copy -> copy.use() == StateCopy.Use.PRIMARY)
                 .forEach(copy -> copies.computeIfAbsent(copy.key(), key -> new TreeMap<>())
                         .merge(peer, copy.modified(), (a, b) -> a.isAfter(b) ? a : b)));
+        inventories.forEach((peer, inventory) -> inventory
+                .allCopies()
+                .filter(copy -> copy.use() == StateCopy.Use.IN_SYNC)
+                .forEach(copy -> inSync.computeIfAbsent(copy.key(), key -> new TreeMap<>())
+                        .merge(peer, 1, Integer::sum)));
+    }
+
+    /// How many in-sync copies of an instance's replicated data each node has, by peer ID.
+    public Map<String, Integer> inSync(String key) {
+        return Collections.unmodifiableMap(inSync.getOrDefault(key, Map.of()));
     }
 
     /// The bindings that inventories record, ordered by replica.
@@ -128,7 +139,12 @@ public final class StateView {
     /// @param directive of the copy's instance, if there is one
     Role role(String peer, StateCopy copy, Optional<Directive> directive) {
         if (copy.use() != StateCopy.Use.PRIMARY) {
-            return copy.use() == StateCopy.Use.CACHE ? Role.CACHE : Role.RETAINED;
+            return switch (copy.use()) {
+                case CACHE -> Role.CACHE;
+                case IN_SYNC -> Role.STANDBY;
+                case OUT_OF_SYNC -> Role.STALE;
+                default -> Role.RETAINED;
+            };
         }
         List<Binding> all = directive.map(this::bindings).orElseGet(() -> recorded(copy.key()));
         if (all.isEmpty()
