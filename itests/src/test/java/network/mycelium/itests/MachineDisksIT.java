@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,51 @@ class MachineDisksIT {
         String line =
                 "echo 3 >/proc/sys/vm/drop_caches; echo \"[$(dd if=/dev/vda bs=4096 skip=3000 count=1 | head -1)/$M]\"";
         new MachineConsole(node, temp).type(machine, line, "[%s/%s]".formatted(mark, memory));
+    }
+
+    @Test
+    void a_vm_with_replicated_disks_boots_on_another_node_after_a_power_cut() throws Exception {
+        NodeProcess founder = network.nodes.getFirst();
+        network.deploy(
+                "mirrored",
+                "--vm",
+                "guest",
+                "--memory",
+                "96",
+                "--disk",
+                "1G",
+                "--data-disk",
+                "more:1G",
+                "--replicated-disks",
+                "--wait",
+                "300");
+        String home = awaitRow(founder, "mirrored", row -> !row.isNull("node")).getString("node");
+        NodeProcess survivor = network.nodes.get((NAMES.indexOf(home) + 1) % NAMES.size());
+        write(survivor, "mirrored", "mirrored");
+        assertThat(survivor.send("vm", "migrate", "mirrored").err()).contains("do not support live migration");
+        assertThat(survivor.send("vm", "snapshot", "mirrored", "first").err()).contains("do not support snapshots");
+        assertThat(survivor.send("container", "deploy", "mirrored", "--new-disk")
+                        .err())
+                .contains("volume remove");
+
+        network.cutPower(NAMES.indexOf(home));
+        awaitRow(
+                survivor,
+                "mirrored",
+                row -> !List.of("", home).contains(row.optString("node"))
+                        && row.getString("status").startsWith("running"));
+        assertGuestHas(survivor, "mirrored", "mirrored", "");
+
+        Path file = temp.resolve("mirrored.raw");
+        survivor.send("volume", "export", "mirrored_vm.disk", file.toString()).ok();
+        try (InputStream disk = Files.newInputStream(file)) {
+            disk.skipNBytes(3000 * 4096);
+            assertThat(disk.readNBytes(8)).asString().isEqualTo("mirrored");
+        }
+        network.bootAgain(NAMES.indexOf(home));
+        network.awaitVoters(NAMES.size());
+        network.container("undeploy", "mirrored").ok();
+        await().atMost(SOON).until(() -> new Qemus(begun, "mirrored").running().isEmpty());
     }
 
     @Test

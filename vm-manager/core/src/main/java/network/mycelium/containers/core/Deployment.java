@@ -172,6 +172,11 @@ public record Deployment(
         return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.LOCAL);
     }
 
+    /// Whether it runs only on nodes that have an in-sync copy of a volume.
+    public boolean hasReplicatedVolume() {
+        return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.REPLICATED);
+    }
+
     /// Whether it mounts a volume of its namespace, which pins all its replicas to that volume's node.
     public boolean hasSharedVolume() {
         return volumes.stream().anyMatch(Volume::shared);
@@ -193,7 +198,7 @@ public record Deployment(
 
     /// Whether it is a VM whose nodes acquire its fencing lease themselves, instead of the director.
     public boolean hasOwnFence() {
-        return hasCopy() || machine.isPresent() && machine.get().assigned().ownFence();
+        return hasCopy() || machine.isPresent() && machine.get().assigned().ownFence() && !hasReplicatedVolume();
     }
 
     /// What the network knows the service by: `NAME.NAMESPACE`.

@@ -26,7 +26,8 @@ public final class Tool {
         return run(command, input, PATIENCE);
     }
 
-    static String run(List<String> command, byte[] input, Duration longest) throws IOException {
+    /// As [#run(List, byte[])], with another timeout.
+    public static String run(List<String> command, byte[] input, Duration longest) throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(Map.of("LC_ALL", "C"));
         Process process = builder.start();

@@ -29,14 +29,16 @@ import network.mycelium.containers.secrets.Tool;
 /// NAME/mounted/ while it is used; the container sees mounted/data
 /// NAME/key      identifies the key of an encrypted one
 /// NAME/cache    marks the working copy of a network volume
+/// NAME/raw      marks the retained disk of a VM
 /// NAME/snapshot an archive of it, if one was requested
 /// ```
 public final class VolumeStore {
-    private static final String DATA = "data";
+    private static final String DATA = VolumeImage.DATA;
     static final String IMAGE = "image";
     private static final String NEXT = "image.next";
     static final String MOUNTED = "mounted";
     static final String KEY = "key";
+    static final String RAW = "raw";
     static final String CACHE = "cache";
     private static final String SNAPSHOT = "snapshot";
     private static final long LEAST_BYTES = 16L << 20;
@@ -84,6 +86,9 @@ public final class VolumeStore {
         Path volume = folder.resolve(name);
         Path mounted = volume.resolve(MOUNTED);
         Path data = mounted.resolve(DATA);
+        if (Files.exists(volume.resolve(RAW))) {
+            throw new IOException("%s is the disk of a VM, and can only be exported".formatted(name));
+        }
         if (!Mounts.isPoint(mounted)) {
             Path image = volume.resolve(IMAGE);
             boolean isNew = !Files.exists(image);
@@ -118,20 +123,60 @@ public final class VolumeStore {
         return data;
     }
 
+    /// Turns an image into a volume of this node. A crash leaves the image in one of the two places.
+    ///
+    /// @param name of no existing volume
+    /// @param isRaw whether it is a VM's disk, which a guest wrote and the host never mounts
+    public synchronized void add(String name, Path image, boolean isRaw) throws IOException {
+        Path volume = Files.createDirectories(folder.resolve(name));
+        if (Files.exists(volume.resolve(IMAGE))) {
+            throw new IOException("The volume %s exists".formatted(name));
+        }
+        Files.deleteIfExists(volume.resolve(KEY));
+        Files.deleteIfExists(volume.resolve(RAW));
+        if (isRaw) {
+            Files.createFile(volume.resolve(RAW));
+        } else if (VolumeImage.isEncrypted(image)) {
+            // The first key that opens it is compared with the one that encrypted it.
+            Files.createFile(volume.resolve(KEY));
+        }
+        Tool.run(List.of("sync", volume.toString(), folder.toString()));
+        Files.move(image, volume.resolve(IMAGE), StandardCopyOption.ATOMIC_MOVE);
+        Tool.run(List.of("sync", volume.toString()));
+        changes.incrementAndGet();
+    }
+
+    /// Moves the image of an unused volume out of this store.
+    public synchronized void take(String name, Path target) throws IOException {
+        throwIfUsed(name);
+        Files.move(folder.resolve(name).resolve(IMAGE), target, StandardCopyOption.ATOMIC_MOVE);
+        Tool.run(List.of("sync", target.toString(), target.getParent().toString()));
+        remove(name);
+    }
+
+    /// Deletes a scratch volume, also one that a killed process left mounted.
+    public synchronized void discard(String name) throws IOException {
+        if (!used.containsKey(name) && isUsed(name)) {
+            close(name);
+        }
+        remove(name);
+    }
+
+    /// Creates an empty volume of a given size.
+    public synchronized void create(String name, boolean encrypted, long size) throws IOException {
+        remove(name);
+        make(folder.resolve(name).resolve(IMAGE), encrypted, size);
+    }
+
     /// Whole or not at all: a file that was not finished has another name.
     private void make(Path image, boolean encrypted, long size) throws IOException {
         Files.createDirectories(image.getParent());
         Path next = image.resolveSibling(NEXT);
-        Files.deleteIfExists(next);
         Files.deleteIfExists(image.resolveSibling(KEY));
         if (encrypted) {
             Files.createFile(image.resolveSibling(KEY));
         }
-        try (var file = new RandomAccessFile(next.toFile(), "rw")) {
-            file.setLength(size);
-        }
-        String features = encrypted ? "encrypt" : "^encrypt";
-        Tool.run(List.of("mkfs.ext4", "-q", "-F", "-m", "0", "-O", features, next.toString()));
+        VolumeImage.format(next, encrypted, size);
         Files.move(next, image, StandardCopyOption.ATOMIC_MOVE);
         // A container's fsync reaches the file's content, but not its name.
         Tool.run(List.of("sync", image.getParent().toString(), folder.toString()));
@@ -228,6 +273,9 @@ public final class VolumeStore {
         Path image = folder.resolve(name).resolve(IMAGE);
         Path mounted = image.resolveSibling(MOUNTED);
         long before = Files.size(image);
+        if (Files.exists(image.resolveSibling(RAW))) {
+            throw new IOException("%s is the disk of a VM, and can only be exported".formatted(name));
+        }
         if (size < before) {
             throw new IOException("The volume %s has %d bytes, and cannot shrink".formatted(name, before));
         }
@@ -246,11 +294,16 @@ public final class VolumeStore {
         }
     }
 
-    /// Writes an unencrypted [Archive] of a volume as it is at one moment.
+    /// Writes an unencrypted [Archive] of a volume as it is at one moment, or the raw image of a disk.
     ///
     /// @param key of a volume that is encrypted
     /// @throws TooLargeException if a container uses it, and would wait for longer than ten seconds
     public void export(String name, Optional<byte[]> key, Path target) throws IOException {
+        if (Files.exists(folder.resolve(name).resolve(RAW))) {
+            String image = folder.resolve(name).resolve(IMAGE).toString();
+            Tool.run(List.of("cp", "--sparse=always", image, target.toString()), new byte[0], Duration.ofDays(1));
+            return;
+        }
         Duration longest = isUsed(name) ? Snapshot.LONGEST : Duration.ofDays(1);
         Path data = open(name, key);
         try {
@@ -310,6 +363,7 @@ public final class VolumeStore {
         Files.deleteIfExists(volume.resolve(KEY));
         Files.deleteIfExists(volume.resolve(MOUNTED));
         Files.deleteIfExists(volume.resolve(CACHE));
+        Files.deleteIfExists(volume.resolve(RAW));
         Files.deleteIfExists(volume);
         changes.incrementAndGet();
     }

@@ -329,10 +329,12 @@ public final class DeployCommands implements CommandGroup {
     }
 
     private static String kept(Deployment deployment) {
-        if (deployment.machine().isPresent()) {
+        if (deployment.machine().isPresent() && !deployment.hasReplicatedVolume()) {
             return " Its disks are retained; see `vm disks`.";
         }
-        return deployment.hasLocalVolume() ? " Its volumes are retained; see `volume list`." : "";
+        return deployment.hasLocalVolume() || deployment.hasReplicatedVolume()
+                ? " Its volumes are retained; see `volume list`."
+                : "";
     }
 
     private Object scale(Arguments a) throws Exception {

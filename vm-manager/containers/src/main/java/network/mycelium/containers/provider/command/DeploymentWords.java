@@ -14,6 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
@@ -27,6 +30,9 @@ import network.mycelium.node.text.TextFile;
 /// The options of `deploy`, and the fields of a deployment document that they set.
 final class DeploymentWords {
     static final ValueType REPLICAS = integer(0, 1000).or("all");
+
+    private static final Pattern VOLUME_NUMBER =
+            Pattern.compile("size=(\\d{1,9})(?i:G|Gi|GiB)|(?:min-)?copies=(\\d{1,9})");
 
     private DeploymentWords() {}
 
@@ -51,7 +57,8 @@ final class DeploymentWords {
                 .option("--command ARG...", "Command to run in place of the image's, one argument per use")
                 .option(
                         "--volume|-v SOURCE:TARGET[:ro]...",
-                        "Mount a named volume, or an absolute path of the node's host")
+                        "Mount a named volume, or an absolute path of the node's host. For a replicated volume, append"
+                                + " :replicated[,size=SIZE][,copies=N][,min-copies=N][,encrypted]")
                 .option("--config NAME...", "Mount a value of `container config` as /run/config/NAME")
                 .option("--secret NAME...", "Mount a value of `container secret` as /run/secrets/NAME")
                 .option(
@@ -226,12 +233,20 @@ final class DeploymentWords {
         volume.put("kind", parts[0].startsWith("/") ? "host" : "local");
         volume.put("source", parts[0]);
         volume.put("target", parts[1]);
-        switch (parts.length == 2 ? "rw" : parts[2]) {
-            case "ro" -> volume.put("readOnly", true);
-            case "rw" -> {}
-            default ->
-                throw new UsageException(
-                        "Invalid option \"%s\" in --volume %s: expected ro or rw.".formatted(parts[2], value));
+        for (String option : (parts.length == 2 ? "rw" : parts[2]).split(",", -1)) {
+            Matcher number = VOLUME_NUMBER.matcher(option);
+            if (number.matches()) {
+                String field = number.group(1) != null ? "sizeGiB" : option.startsWith("min") ? "minCopies" : "copies";
+                volume.put(field, Integer.parseInt(Objects.requireNonNullElse(number.group(1), number.group(2))));
+            } else if (option.equals("ro") || option.equals("encrypted")) {
+                volume.put(option.equals("ro") ? "readOnly" : option, true);
+            } else if (option.equals("replicated")) {
+                volume.put("kind", option);
+            } else if (!option.equals("rw")) {
+                throw new UsageException(("Invalid option \"%s\" in --volume %s: expected ro or rw, encrypted,"
+                                + " replicated, size=10G, copies=3 or min-copies=1.")
+                        .formatted(option, value));
+            }
         }
         return volume;
     }

@@ -43,6 +43,9 @@ final class VmOptions {
                         "--accelerator ACCELERATOR",
                         keyword(Machine.Accelerator.class).orElse("auto"),
                         "Run the VM only with this accelerator")
+                .option(
+                        "--replicated-disks",
+                        "Mirror the VM's disks to other nodes, so that it restarts there after a failure")
                 .option("--no-boot-check", "Count a VM as ready although its guest does not respond on the network");
     }
 
@@ -62,6 +65,9 @@ final class VmOptions {
         }
         if (a.has("--accelerator")) {
             machine.put("accelerator", a.text("--accelerator"));
+        }
+        if (a.has("--replicated-disks")) {
+            machine.put("replicated", Map.of());
         }
         if (a.has("--no-boot-check")) {
             machine.put("bootCheck", false);

@@ -266,7 +266,7 @@ public final class DeploymentDirectives {
         if (deployment.hasCopy()) {
             return State.Kind.REPLICATED;
         }
-        return deployment.machine().isPresent() || deployment.hasLocalVolume()
+        return (deployment.machine().isPresent() && !deployment.hasReplicatedVolume()) || deployment.hasLocalVolume()
                 ? State.Kind.PER_REPLICA
                 : State.Kind.NONE;
     }

@@ -88,7 +88,7 @@ public record DiskOrders(MachineChanges changes, Asking asking, Signing signing,
     }
 
     private Document document(String instance) {
-        return changes.directing().machine(instance);
+        return ReplicatedDisks.refuse(changes.directing().machine(instance), "this command");
     }
 
     public void grow(String instance, int gibibytes) throws Exception {

@@ -90,7 +90,12 @@ public record MachineChanges(
         }
         Machine machine = deployment.machine().get();
         List<String> notes = new ArrayList<>();
-        Optional<DiskOrder> decided = order.isPresent() ? order : checkDisk(deployment, before, notes);
+        new ReplicatedDisks(states).check(deployment, before, current(deployment.instance()), order.isPresent());
+        boolean isReplicated = deployment.hasReplicatedVolume();
+        if (isReplicated) {
+            new VolumeChanges(director, states).check(deployment, before, directing.directive(wanted));
+        }
+        Optional<DiskOrder> decided = order.isPresent() || isReplicated ? order : checkDisk(deployment, before, notes);
         if (order.isPresent()) {
             current(deployment.instance())
                     .ifPresent(disk -> notes.add(
@@ -109,7 +114,7 @@ public record MachineChanges(
         if (old.isPresent() && decided.isEmpty()) {
             HardwareChoice.checkDataDisks(machine, old.get(), notes);
         }
-        if (old.isPresent() && !old.get().assigned().ownFence() && isOnOldNode(deployment)) {
+        if (!isReplicated && old.isPresent() && !old.get().assigned().ownFence() && isOnOldNode(deployment)) {
             return onOldNode(wanted, before, decided, notes);
         }
         String secret = old.filter(_ -> isSameData).map(Machine::userDataSecret).orElse("");

@@ -29,7 +29,7 @@ public record SnapshotOrders(Director director, DeploymentDirectives directing, 
     private record Found(String peer, String node, String machine, String name, Instant taken, long bytes) {}
 
     private Deployment machine(String instance) {
-        return directing.machine(instance).deployment();
+        return ReplicatedDisks.refuse(directing.machine(instance), "snapshots").deployment();
     }
 
     public Shown take(String instance, String name) throws InterruptedException {

@@ -30,7 +30,7 @@ public record VmMigration(
     /// @param to a node's name or peer ID; empty: its standby, or the node with the fewest workloads
     /// @return the name of the node where it runs now
     public String move(String instance, String to) throws Exception {
-        Document document = changes.directing().machine(instance);
+        Document document = ReplicatedDisks.refuse(changes.directing().machine(instance), "live migration");
         Optional<String> named = to.isEmpty() ? Optional.empty() : Optional.of(peer(to));
         StateBinding binding = binding(instance);
         String from = binding.owner();

@@ -8,10 +8,12 @@ import network.mycelium.component.Director.Candidate;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.component.state.InstanceStates.Role;
+import network.mycelium.component.state.StateCopy;
 import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.Volume.Kind;
+import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 
 /// Checks a change of a volume between `local` and `network`. Only the node that runs the deployment has the current
 /// data under both kinds. Any other node would start empty, or from an old copy.
@@ -21,12 +23,45 @@ record VolumeChanges(Director director, InstanceStates states) {
     void check(Deployment wanted, Optional<Deployment> before, Directive directive) {
         for (Volume volume : wanted.volumes()) {
             before.ifPresent(old -> checkOwner(wanted, volume, old));
+            checkReplicated(volume.owner(wanted) + "_" + volume.source(), volume);
             if (changesKind(wanted.instance(), volume, before) && !staysOnItsNode(directive)) {
                 throw new IllegalArgumentException(("The volume %s_%s cannot become a %s volume now, because %1$s would"
                                 + " start without its data. Change the kind while %1$s runs on a node that is not in"
                                 + " maintenance, and change nothing else. Another source starts an empty volume.")
                         .formatted(
                                 wanted.instance(), volume.source(), volume.kind() == Kind.LOCAL ? "local" : "network"));
+            }
+        }
+    }
+
+    private void checkReplicated(String name, Volume volume) {
+        for (Located located : states.copies()) {
+            StateCopy copy = located.copy();
+            if (!copy.name().equals(name)) {
+                continue;
+            }
+            boolean isReplicated = copy.kind().equals(ReplicatedCopies.KIND);
+            if (copy.use() == Use.IN_SYNC
+                    && located.reachable()
+                    && (volume.kind() == Kind.LOCAL || volume.kind() == Kind.NETWORK)) {
+                throw new IllegalArgumentException(
+                        ("%s is a replicated volume. To change its kind, run `volume export`,"
+                                        + " `volume remove` and `volume import`. Another source starts an empty volume.")
+                                .formatted(name));
+            }
+            if (volume.kind() == Kind.REPLICATED && copy.use() == Use.CACHE) {
+                throw new IllegalArgumentException(("%s is a network volume, with a working copy on %s. Make it a local"
+                                + " volume first, and remove its other copies. Another source starts an empty volume.")
+                        .formatted(name, located.node()));
+            }
+            boolean counts =
+                    isReplicated ? copy.use() == Use.IN_SYNC && located.reachable() : located.role() == Role.CURRENT;
+            if (counts
+                    && volume.mirroring()
+                            .filter(one -> one.bytes() < copy.capacity())
+                            .isPresent()) {
+                throw new IllegalArgumentException("The volume %s cannot shrink: set sizeGiB to %d or more."
+                        .formatted(name, Math.ceilDiv(copy.capacity(), 1L << 30)));
             }
         }
     }

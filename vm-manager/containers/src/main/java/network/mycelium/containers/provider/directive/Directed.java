@@ -28,10 +28,11 @@ public final class Directed {
         return PID + instance + KEY;
     }
 
-    /// The settings of a deployment's directive. Published ports need this component on every selected node.
+    /// The settings of a deployment's directive. Published ports and the copies of replicated volumes need this
+    /// component on every selected node.
     public static Map<String, String> settings(Document document) {
         String instance = document.deployment().instance();
-        return document.deployment().publishes()
+        return document.deployment().publishes() || document.deployment().hasReplicatedVolume()
                 ? Map.of(setting(instance), document.text(), PID + instance + "/loadOnSelectedNodes", "true")
                 : Map.of(setting(instance), document.text());
     }

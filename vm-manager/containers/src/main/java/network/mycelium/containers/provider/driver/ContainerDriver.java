@@ -26,6 +26,8 @@ import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.network.bridge.Attachment;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.replicated.AttachedVolumes;
+import network.mycelium.containers.provider.replicated.ReplicatedVolumes;
 import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.provider.secret.Handed;
 import network.mycelium.containers.provider.volume.ElsewhereException;
@@ -50,6 +52,7 @@ public final class ContainerDriver implements RuntimeDriver {
     private final Engine engine;
     private final Claims claims;
     private final PinnedVolumes volumes;
+    private final ReplicatedVolumes replicated;
     private final GivenValues values;
 
     @Activate
@@ -57,10 +60,12 @@ public final class ContainerDriver implements RuntimeDriver {
             @Reference Engine engine,
             @Reference Claims claims,
             @Reference PinnedVolumes volumes,
+            @Reference ReplicatedVolumes replicated,
             @Reference GivenValues values) {
         this.engine = engine;
         this.claims = claims;
         this.volumes = volumes;
+        this.replicated = replicated;
         this.values = values;
     }
 
@@ -90,7 +95,9 @@ public final class ContainerDriver implements RuntimeDriver {
             }
             LocalImage image = images.get(deployment.image());
             String id = Specs.id(deployment, number);
-            Held held = ends.add(context.interruptibly(() -> hold(deployment, image.layers())));
+            AttachedVolumes attached = ends.add(attach(deployment, context));
+            Held held = ends.add(
+                    context.interruptibly(() -> attached.access(() -> hold(deployment, image.layers(), attached))));
             VolumeGroups.grant(deployment, held.mounts());
             Handed handed = ends.add(hand(deployment, id, changed));
             Attachment place = ends.add(parts.network()
@@ -128,6 +135,7 @@ public final class ContainerDriver implements RuntimeDriver {
                     ? start(parts, main)
                     : PodContainer.start(parts.runtime()::start, companions, main);
             ends.add(container::remove);
+            ends.add(attached.serve(context::restart));
             changed.signal(container);
             done = true;
             return new RuntimeTask(container, deployment, number, place.address(), ends);
@@ -179,9 +187,17 @@ public final class ContainerDriver implements RuntimeDriver {
         return engine.images().find(reference, Platform.here());
     }
 
-    private Held hold(Deployment deployment, List<Path> layers) throws IOException, UnfitException {
+    private AttachedVolumes attach(Deployment deployment, TaskContext context) throws Exception {
+        return deployment.hasReplicatedVolume()
+                ? context.interruptibly(() ->
+                        replicated.attach(deployment, claims.fence(deployment).orElseThrow()))
+                : AttachedVolumes.none();
+    }
+
+    private Held hold(Deployment deployment, List<Path> layers, AttachedVolumes attached)
+            throws IOException, UnfitException {
         try {
-            return volumes.hold(deployment, layers);
+            return volumes.hold(deployment, layers, attached.directories());
         } catch (ElsewhereException e) {
             throw new UnfitException(e.getMessage(), e);
         }

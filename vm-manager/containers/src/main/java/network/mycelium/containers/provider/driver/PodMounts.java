@@ -37,7 +37,8 @@ record PodMounts(Deployment deployment, List<Mount> volumes, List<Mount> common,
         Volume volume = deployment.volumes().get(index);
         Mount held = volumes.get(index);
         if (volume.kind() != Volume.Kind.MEMORY) {
-            boolean isImmutable = held.readOnly() && volume.kind() != Volume.Kind.LOCAL;
+            boolean isImmutable =
+                    held.readOnly() && volume.kind() != Volume.Kind.LOCAL && volume.kind() != Volume.Kind.REPLICATED;
             return new Mount(held.source(), wanted.target(), wanted.readOnly() || isImmutable, false);
         }
         if (volume.source().isEmpty()) {

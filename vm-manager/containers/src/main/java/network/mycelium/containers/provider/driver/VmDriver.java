@@ -19,13 +19,17 @@ import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.machines.qemu.Machine;
+import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.machine.Endophyte;
 import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.machine.MachineEngine;
+import network.mycelium.containers.provider.machine.ReplicatedDevices;
 import network.mycelium.containers.provider.machine.WantedVm;
+import network.mycelium.containers.provider.replicated.AttachedVolumes;
+import network.mycelium.containers.provider.replicated.ReplicatedVolumes;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.Restart;
@@ -43,6 +47,7 @@ public final class VmDriver implements RuntimeDriver {
     private final Endophytes endophytes;
     private final Claims claims;
     private final Director director;
+    private final ReplicatedVolumes volumes;
 
     @Activate
     public VmDriver(
@@ -50,11 +55,13 @@ public final class VmDriver implements RuntimeDriver {
             @Reference MachineEngine engine,
             @Reference Endophytes endophytes,
             @Reference Claims claims,
+            @Reference ReplicatedVolumes volumes,
             @Reference Director director) {
         this.containers = containers;
         this.engine = engine;
         this.endophytes = endophytes;
         this.claims = claims;
+        this.volumes = volumes;
         this.director = director;
     }
 
@@ -72,6 +79,9 @@ public final class VmDriver implements RuntimeDriver {
     public RuntimeTask start(TaskContext context) throws Exception {
         String document = context.document();
         Deployment deployment = Document.parse(document).deployment();
+        if (deployment.hasReplicatedVolume()) {
+            return replicated(deployment, context);
+        }
         // One that has just gone on here is taken over before it loses its copy.
         if (deployment.hasOwnFence() || endophytes.has(deployment.instance())) {
             return share(deployment, document, context);
@@ -85,6 +95,32 @@ public final class VmDriver implements RuntimeDriver {
             Machine machine = context.interruptibly(() -> engine.start(engine.spec(deployment), wanted));
             done = true;
             return running(machine, deployment, ends, () -> {});
+        } finally {
+            if (!done) {
+                ends.close();
+            }
+        }
+    }
+
+    private RuntimeTask replicated(Deployment deployment, TaskContext context) throws Exception {
+        var ends = new CleanupStack();
+        boolean done = false;
+        try {
+            claims.reserve(deployment, ends, context::restart);
+            MachineSpec spec = engine.spec(deployment);
+            Fence fence = claims.fence(deployment).orElseThrow();
+            AttachedVolumes disks = ends.add(context.interruptibly(
+                    () -> volumes.attachDevices(deployment, fence, ReplicatedDevices.content(engine, spec))));
+            WantedVm plain = wanted(deployment, context.document());
+            var wanted = new WantedVm(deployment, plain.token(), plain.shape(), disks.devices());
+            Machine machine = context.interruptibly(() -> {
+                engine.prepare(spec);
+                return engine.start(spec, wanted);
+            });
+            RuntimeTask task = running(machine, deployment, ends, () -> {});
+            ends.add(disks.serve(context::restart));
+            done = true;
+            return task;
         } finally {
             if (!done) {
                 ends.close();
@@ -134,6 +170,9 @@ public final class VmDriver implements RuntimeDriver {
         ends.add(container::remove);
         boolean done = false;
         try {
+            if (deployment.hasReplicatedVolume()) {
+                throw new IOException("its replicated disks ended with the node's process");
+            }
             if (deployment.hasCopy()) {
                 throw new IOException("its standby takes over while this node's process is down");
             }
@@ -203,6 +242,7 @@ public final class VmDriver implements RuntimeDriver {
     private boolean isSuspended(Machine machine, Deployment before) {
         Optional<Deployment> now = Directed.named(director, before.instance());
         if (machine.container().state() != Container.State.RUNNING
+                || before.hasReplicatedVolume()
                 || now.filter(after -> isInvisible(before, after)).isEmpty()) {
             return false;
         }

@@ -43,12 +43,13 @@ public final class JobRuns {
         this.store = store;
     }
 
-    /// Directs the Raft store to all nodes if this is a job and nobody has directed it. Otherwise its members would
+    /// Directs the Raft store to all nodes for a job or a replicated volume, if nobody has directed it. Otherwise its
+    /// members would
     /// come and go with the placement of containers.
     ///
     /// @return a note for the operator, if it did
     public Optional<String> provideStore(Deployment deployment) throws RefusedException {
-        if (deployment.job().isEmpty()
+        if ((deployment.job().isEmpty() && !deployment.hasReplicatedVolume())
                 || director.directives().stream().anyMatch(each -> each.key().equals(STORE))) {
             return Optional.empty();
         }
@@ -64,7 +65,8 @@ public final class JobRuns {
                         0,
                         List.of()),
                 true);
-        return Optional.of("Directing spores to all nodes, because its Raft store records the runs of jobs.");
+        return Optional.of("Directing spores to all nodes, because its Raft store records %s."
+                .formatted(deployment.job().isPresent() ? "the runs of jobs" : "which copies of a volume are in sync"));
     }
 
     /// Waits for the last run of a job's revision, or until a node has taken over its schedule.

@@ -49,7 +49,7 @@ public final class MachineEngine implements Host {
     private static final Logger LOG = System.getLogger(MachineEngine.class.getName());
     private static final String SUSPENDED = "suspended";
 
-    private record Launch(WantedVm how, Attachment attachment) {}
+    private record Launch(WantedVm how, Optional<Attachment> attachment) {}
 
     private final Engine engine;
     private final MachineNetwork network;
@@ -138,6 +138,9 @@ public final class MachineEngine implements Host {
     /// @throws IOException in one line for people
     public Machine start(MachineSpec spec, WantedVm how) throws IOException, UnfitException, InterruptedException {
         Machines qemu = machines();
+        if (!how.replicated().isEmpty()) {
+            return launch(new Launch(how, Optional.empty()), () -> qemu.start(spec));
+        }
         // First, so that nothing is restored on a node that no longer has the current disk.
         boolean isOrdered = disks.ownership().choose(how.claim()).isOrdered();
         Restoration next = restorations.get(spec.name());
@@ -159,18 +162,20 @@ public final class MachineEngine implements Host {
     }
 
     private <T> T launch(WantedVm how, StoredDisk disk, Launcher<T> launcher) throws IOException {
-        return launch(
-                how, new Attachment(how.claim(), disk, how.diskBytes(), how.dataDisks(), false, how.token()), launcher);
+        var attachment = new Attachment(how.claim(), disk, how.diskBytes(), how.dataDisks(), false, how.token());
+        return launch(new Launch(how, Optional.of(attachment)), launcher);
     }
 
-    private <T> T launch(WantedVm how, Attachment attachment, Launcher<T> launcher) throws IOException {
-        String name = attachment.claim().machine();
-        launches.put(name, new Launch(how, attachment));
+    private <T> T launch(Launch launch, Launcher<T> launcher) throws IOException {
+        String name = launch.how().claim().machine();
+        launches.put(name, launch);
         try {
             return launcher.run();
         } catch (IOException | RuntimeException e) {
             forget(name);
-            disks.store().abandon(attachment.disk());
+            if (launch.attachment().isPresent()) {
+                disks.store().abandon(launch.attachment().get().disk());
+            }
             throw e;
         }
     }
@@ -282,7 +287,7 @@ public final class MachineEngine implements Host {
     /// Has all that a machine starts from on this node, before it is needed.
     ///
     /// @throws UnfitException if this node cannot run it
-    void prepare(MachineSpec spec) throws IOException, UnfitException, InterruptedException {
+    public void prepare(MachineSpec spec) throws IOException, UnfitException, InterruptedException {
         hardware.check(machines().qemu(), spec, boot(spec));
     }
 
@@ -314,7 +319,7 @@ public final class MachineEngine implements Host {
             long bytes = origin.get(NodeDevices.BYTES) instanceof Long size ? size : how.diskBytes();
             StoredDisk copy = disks.ownership().beginCopy(how.claim(), source);
             var attachment = new Attachment(how.claim(), copy, bytes, NodeDevices.further(origin), true, how.token());
-            return launch(how, attachment, () -> qemu.standby(spec.name(), description));
+            return launch(new Launch(how, Optional.of(attachment)), () -> qemu.standby(spec.name(), description));
         } catch (UnfitException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -358,13 +363,13 @@ public final class MachineEngine implements Host {
                 .orElseThrow(() -> new IOException("The VM %s is not placed on this node".formatted(spec.name())));
         Deployment deployment = launch.how().deployment();
         Lease lease = network.lease(spec.mac(), InetAddress.ofLiteral(deployment.address()), deployment.name());
-        return disks.attach(
-                sockets,
-                spec.hardware(),
-                boot,
-                launch.attachment(),
-                token -> network.connect(sockets.network(), lease, token, deployment.uid(), description),
-                () -> forget(spec.name()));
+        NodeDevices.Cable cable =
+                token -> network.connect(sockets.network(), lease, token, deployment.uid(), description);
+        Runnable released = () -> forget(spec.name());
+        return launch.attachment().isEmpty()
+                ? new ReplicatedDevices(sockets, spec.hardware(), boot, launch.how(), cable, released)
+                : disks.attach(
+                        sockets, spec.hardware(), boot, launch.attachment().get(), cable, released);
     }
 
     @Override

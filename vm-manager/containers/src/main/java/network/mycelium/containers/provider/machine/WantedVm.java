@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.machines.disk.BlockDevice;
 import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
 import network.mycelium.containers.runtime.spec.Builder;
 
@@ -12,7 +13,14 @@ import network.mycelium.containers.runtime.spec.Builder;
 ///
 /// @param token the fencing token at its start, greater than that of any earlier run
 /// @param shape what its container is beside that
-public record WantedVm(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
+/// @param replicated its disks by their sources, if they are replicated volumes
+public record WantedVm(
+        Deployment deployment, LongSupplier token, Consumer<Builder> shape, Map<String, BlockDevice> replicated) {
+    /// With disks on this node.
+    public WantedVm(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
+        this(deployment, token, shape, Map.of());
+    }
+
     Claim claim() {
         return new Claim(
                 deployment.instance(),

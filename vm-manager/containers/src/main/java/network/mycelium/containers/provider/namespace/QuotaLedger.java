@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
@@ -75,7 +76,19 @@ public final class QuotaLedger {
                 .map(Volume::source)
                 .distinct()
                 .count();
-        long disk = deployment.machine().map(vm -> (long) vm.diskGiB() << 30).orElse(0L);
+        long replicated = deployment.volumes().stream()
+                .filter(volume -> volume.mirroring().isPresent())
+                .collect(Collectors.toMap(
+                        Volume::source, volume -> volume.mirroring().get(), (first, _) -> first))
+                .values()
+                .stream()
+                .mapToLong(one -> one.bytes() * one.wanted())
+                .sum();
+        long disk = deployment
+                .machine()
+                .filter(_ -> replicated == 0)
+                .map(vm -> (long) vm.diskGiB() << 30)
+                .orElse(0L);
         long cpus = peak(deployment, each -> Math.round(each.processors() * 1000));
         return Map.of(
                 Resource.MEMORY,
@@ -85,7 +98,7 @@ public final class QuotaLedger {
                 Resource.REPLICAS,
                 1L,
                 Resource.VOLUMES,
-                volumes * quota.volumeSize() + copies * disk);
+                volumes * quota.volumeSize() + replicated + copies * disk);
     }
 
     /// The limits of what runs at once: the main container with its sidecars, or one init container.

@@ -105,7 +105,7 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         context.addBundleListener(stopListener);
     }
 
-    /// The last save of a network volume requires `ipfs` and `spores`, which may stop before this component does.
+    /// The last writes to a network or replicated volume require `spores` and `ipfs`, which may stop first.
     private void bundleChanged(BundleEvent event) {
         if (event.getType() != BundleEvent.STOPPING || event.getBundle().getBundleId() != Constants.SYSTEM_BUNDLE_ID) {
             return;
@@ -116,7 +116,8 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         List<DeploymentReconciler> saving = reconcilers()
                 .filter(here -> here.running().stream()
                         .flatMap(each -> each.deployment().volumes().stream())
-                        .anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly()))
+                        .anyMatch(volume -> volume.kind() == Volume.Kind.REPLICATED
+                                || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly())))
                 .toList();
         if (!saving.isEmpty()) {
             finish("containers-save", () -> end(saving));

@@ -28,8 +28,9 @@ final class NewVolumes {
     /// @param layers of its image, the lowest first
     static void give(Deployment deployment, List<Mount> mounts, List<Path> layers) throws IOException {
         for (Volume volume : deployment.volumes()) {
-            boolean own =
-                    volume.kind() == Volume.Kind.LOCAL || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
+            boolean own = volume.kind() == Volume.Kind.LOCAL
+                    || volume.kind() == Volume.Kind.REPLICATED
+                    || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
             for (Mount mount : mounts) {
                 if (own && mount.target().equals(volume.target())) {
                     fill(mount, layers);

@@ -70,16 +70,21 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
     /// @param layers of its image, the lowest first
     /// @throws StateUnavailableException if this node does not have the current data
     public Held hold(Deployment deployment, List<Path> layers) throws IOException {
+        return hold(deployment, layers, Map.of());
+    }
+
+    /// @param replicated the directories of its replicated volumes, by their sources
+    public Held hold(Deployment deployment, List<Path> layers, Map<String, Path> replicated) throws IOException {
         if (!deployment.hasSharedVolume()) {
-            return mount(deployment, layers);
+            return mount(deployment, layers, replicated);
         }
         // Only one container may fill a new volume from its image.
         synchronized (sharing) {
-            return mount(deployment, layers);
+            return mount(deployment, layers, replicated);
         }
     }
 
-    private Held mount(Deployment deployment, List<Path> layers) throws IOException {
+    private Held mount(Deployment deployment, List<Path> layers, Map<String, Path> replicated) throws IOException {
         String key = Directed.COMPONENT + "/" + deployment.instance();
         if (deployment.hasLocalVolume()) {
             StateBinding binding = states.acquire(key);
@@ -93,7 +98,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             }
             prepare(deployment, binding.start());
         }
-        Held held = volumes.hold(deployment);
+        Held held = volumes.hold(deployment, replicated);
         boolean done = false;
         try {
             NewVolumes.give(deployment, held.mounts(), layers);
@@ -240,7 +245,11 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         Optional<Deployment> deployment = directive.flatMap(PinnedVolumes::deployment);
         if (deployment.isPresent()) {
             return name.in(deployment.get())
-                    .map(volume -> volume.kind() == Volume.Kind.LOCAL ? Use.PRIMARY : Use.CACHE)
+                    .map(volume -> switch (volume.kind()) {
+                        case LOCAL -> Use.PRIMARY;
+                        case REPLICATED -> Use.RETAINED;
+                        default -> Use.CACHE;
+                    })
                     .orElse(Use.RETAINED);
         }
         if (!VolumeStore.original(info.name()).equals(info.name())) {

@@ -1,8 +1,10 @@
 package network.mycelium.containers.provider.volume;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Quota;
@@ -35,6 +37,25 @@ record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas
             }
         }
         return size;
+    }
+
+    /// The same limit for the replicated volumes of a tenant on all nodes.
+    ///
+    /// @param bytes of all copies of a new one
+    void checkReplicated(String name, long bytes, List<StateCopy> copies) throws IOException {
+        String namespace = namespace(name);
+        Optional<Long> limit =
+                quotas.apply(namespace).map(quota -> quota.limits().get(Resource.VOLUMES));
+        long present = copies.stream()
+                .filter(copy ->
+                        !copy.name().equals(name) && namespace(copy.name()).equals(namespace))
+                .mapToLong(StateCopy::capacity)
+                .sum();
+        if (limit.isPresent() && present + bytes > limit.get()) {
+            throw new IOException(
+                    "the volume quota of the namespace %s is %s, and its replicated volumes have %s: see `volume list`"
+                            .formatted(namespace, Resource.VOLUMES.show(limit.get()), Resource.VOLUMES.show(present)));
+        }
     }
 
     /// The owner of a volume is `NAME[.NAMESPACE][.ORDINAL]`, or `NAMESPACE.shared.volumes`.

@@ -14,6 +14,8 @@ import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.SealedStatements;
+import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.multiformats.Cid;
 
 /// Exports volumes to tar files, and imports them.
 record VolumeArchives(VolumeStore store, SealedStatements sealed) {
@@ -28,6 +30,11 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
 
     /// The file is not encrypted, and only its owner can read it.
     void export(VolumeName name, boolean encrypted, Path file) throws IOException {
+        export(name, name.toString(), encrypted, file);
+    }
+
+    /// @param stored the name of its content in the store
+    void export(VolumeName name, String stored, boolean encrypted, Path file) throws IOException {
         Optional<byte[]> key = key(name, encrypted);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(file + " exists. Remove it, or name another file.");
@@ -38,7 +45,7 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
         }
         Path partial = Files.createTempFile(directory, name.toString(), ".part");
         try {
-            store.export(name.toString(), key, partial);
+            store.export(stored, key, partial);
             Tool.run(List.of("sync", partial.toString()));
             AtomicFiles.move(partial, file);
         } catch (TooLargeException e) {
@@ -49,31 +56,68 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
         }
     }
 
+    /// Adds an archive of an unused volume to IPFS. That of an encrypted volume is encrypted.
+    Cid save(VolumeName name, String stored, boolean encrypted, ContentStore contents) throws IOException {
+        Optional<byte[]> key = key(name, encrypted);
+        Path data = store.open(stored, key);
+        try (InputStream archive = Archive.of(data, key)) {
+            return contents.add(archive);
+        } finally {
+            store.close(stored);
+        }
+    }
+
+    /// Where an archive comes from.
+    ///
+    /// @param isSealed whether it is encrypted with the volume's key
+    /// @param expected what it should have been, for an error
+    record Source(Content content, boolean isSealed, String label, String expected) {
+        interface Content {
+            InputStream open() throws IOException;
+        }
+
+        static Source of(Path file) throws IOException {
+            if (!Files.isRegularFile(file)) {
+                throw new IOException("There is no file " + file);
+            }
+            return new Source(() -> Files.newInputStream(file), false, file.toString(), "an uncompressed tar file");
+        }
+    }
+
     /// The volume appears when all of the file is in it.
     ///
     /// @param old the volume that has the name now
     /// @return the name under which that is kept
     Optional<String> load(VolumeName name, boolean encrypted, Optional<VolumeInfo> old, Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw new IOException("There is no file " + file);
-        }
+        Source source = Source.of(file);
+        long needed = Math.max(old.map(VolumeInfo::capacity).orElse(0L), 2 * Files.size(file));
+        return load(name, encrypted, old, source, needed, false);
+    }
+
+    /// @param isExact whether the volume gets the needed size even if the usual one is larger
+    Optional<String> load(
+            VolumeName name, boolean encrypted, Optional<VolumeInfo> old, Source source, long needed, boolean isExact)
+            throws IOException {
         Optional<byte[]> key = key(name, encrypted);
         String incoming = name + INCOMING;
         store.remove(incoming);
         boolean done = false;
         try {
+            if (isExact) {
+                store.create(incoming, encrypted, needed);
+            }
             store.open(incoming, key);
             store.close(incoming);
-            long needed = Math.max(old.map(VolumeInfo::capacity).orElse(0L), 2 * Files.size(file));
             if (store.describe().stream().anyMatch(one -> one.name().equals(incoming) && one.capacity() < needed)) {
                 store.grow(incoming, needed);
             }
             Path data = store.open(incoming, key);
-            try (InputStream archive = Files.newInputStream(file)) {
-                Archive.into(data, archive, Optional.empty());
+            try (InputStream archive = source.content.open()) {
+                Archive.into(data, archive, key.filter(_ -> source.isSealed));
             } catch (IOException e) {
                 throw new IOException(
-                        "%s was not imported; it must be an uncompressed tar file: %s".formatted(file, e.getMessage()),
+                        "%s was not imported; it must be %s: %s"
+                                .formatted(source.label, source.expected, e.getMessage()),
                         e);
             } finally {
                 store.close(incoming);

@@ -26,8 +26,10 @@ import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
@@ -61,6 +63,7 @@ public final class VolumeCommands implements CommandGroup {
     private final InstanceStates states;
     private final Director director;
     private final Statements statements;
+    private final ReplicatedCommands replicated;
     private final String self;
 
     @Activate
@@ -71,10 +74,13 @@ public final class VolumeCommands implements CommandGroup {
             @Reference Director director,
             @Reference Statements statements,
             @Reference SealedStatements sealed,
+            @Reference ReplicatedCopies copies,
+            @Reference NetworkIdentity identity,
             @Reference Host host) {
         this.pinned = pinned;
         this.store = volumes.store();
         this.archives = new VolumeArchives(store, sealed);
+        this.replicated = new ReplicatedCommands(copies, volumes, archives, states, identity, host.id());
         this.states = states;
         this.director = director;
         this.statements = statements;
@@ -123,12 +129,30 @@ public final class VolumeCommands implements CommandGroup {
                                 .option(YES, "Replace an existing volume, which is retained under another name")
                                 .example("db_data db.tar")
                                 .runs(a -> load(name(a.text("VOLUME")), a.file("FILE"), a.has(YES))),
+                        Command.named("snapshot", "Store a snapshot of a replicated volume in IPFS")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .details("Run it on a node that has a copy. Writes continue meanwhile.")
+                                .example("db_data")
+                                .runs(a -> replicated.snapshot(name(a.text("VOLUME")))),
+                        Command.named("restore", "Create a volume on this node from a snapshot in IPFS")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .argument("CID", "The snapshot")
+                                .example("db_data bafybeigdyrzt5sfp7udm7hu76uh7y26nf3efuylqabf3oclgtqy55fbzdi")
+                                .runs(a -> restore(name(a.text("VOLUME")), a.text("CID"))),
+                        Command.named("force", "Continue a replicated volume from a copy that is not in sync")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .argument("NODE", "The node that has the copy")
+                                .option(YES, YES_HELP)
+                                .details("Writes that the copy lacks are lost. Other nodes retain their copies.")
+                                .usesKey()
+                                .example("db_data birch --yes")
+                                .runs(a -> replicated.force(name(a.text("VOLUME")), a.text("NODE"), a.has(YES))),
                         removeCommand().runs(this::remove))
                 .topic("Volumes");
     }
 
     static CommandBuilder removeCommand() {
-        return Command.named("remove", "Delete a volume of this node")
+        return Command.named("remove", "Delete a volume of this node, or all copies of a replicated one")
                 .alias("rm")
                 .argument("VOLUME", VOLUME_HELP)
                 .option(YES, YES_HELP)
@@ -136,9 +160,13 @@ public final class VolumeCommands implements CommandGroup {
     }
 
     private String export(String name, Path file) throws Exception {
-        VolumeInfo volume = here(name);
-        archives.export(name(name), volume.encrypted(), file);
-        return "Exported %s to %s.".formatted(volume.name(), file);
+        if (find(name).isEmpty() && replicated.exists(name)) {
+            replicated.export(name(name), file);
+        } else {
+            boolean encrypted = here(name).encrypted();
+            archives.export(name(name), encrypted, file);
+        }
+        return "Exported %s to %s.".formatted(name, file);
     }
 
     private Stream<Located> copies() {
@@ -152,12 +180,18 @@ public final class VolumeCommands implements CommandGroup {
     private Table list(String instance) {
         Table table = Table.of("name", "node", "copy", "used", "size", "written", "reachable");
         Optional<Deployment> deployment = pinned.deployed(instance);
-        copies().filter(one -> instance.isEmpty() || belongs(name(one.copy().name()), instance, deployment))
+        Stream.concat(
+                        copies().map(one -> new ReplicatedCommands.Row(
+                                one,
+                                one.role().name().toLowerCase(Locale.ROOT),
+                                one.copy().bytes())),
+                        replicated.rows())
+                .filter(one -> instance.isEmpty() || belongs(name(one.copy().name()), instance, deployment))
                 .forEach(one -> table.row(
                         one.copy().name(),
                         one.node(),
-                        one.role().name().toLowerCase(Locale.ROOT),
-                        size(one.copy().bytes()),
+                        one.state(),
+                        size(one.used()),
                         size(one.copy().capacity()),
                         one.copy().modified().truncatedTo(ChronoUnit.SECONDS),
                         one.reachable()));
@@ -197,6 +231,10 @@ public final class VolumeCommands implements CommandGroup {
     }
 
     private String grow(String name, long bytes) throws IOException, InterruptedException {
+        if (find(name).isEmpty() && replicated.exists(name)) {
+            throw new IllegalArgumentException(
+                    "%s is a replicated volume. Deploy it with a larger sizeGiB.".formatted(name));
+        }
         VolumeInfo volume = here(name);
         if (volume.cache()) {
             throw new IllegalArgumentException(
@@ -211,6 +249,11 @@ public final class VolumeCommands implements CommandGroup {
         Optional<Volume> declared = pinned.deployed(name.instance()).flatMap(name::in);
         if (declared.filter(one -> one.kind() == Volume.Kind.NETWORK).isPresent()) {
             throw new IllegalArgumentException(name + " is a network volume. Only local volumes can be imported.");
+        }
+        if (declared.flatMap(Volume::mirroring).isPresent()) {
+            String told = replicated.load(name, VolumeArchives.Source.of(file));
+            awaitListed();
+            return told;
         }
         Optional<VolumeInfo> old = find(name.toString());
         if (old.isPresent()) {
@@ -232,6 +275,12 @@ public final class VolumeCommands implements CommandGroup {
                         isStale ? " Another node has the current copy; `volume choose` switches to this one." : "");
     }
 
+    private String restore(VolumeName name, String cid) throws IOException, InterruptedException {
+        String told = replicated.restore(name, cid);
+        awaitListed();
+        return told;
+    }
+
     private void requireUnused(String name) throws IOException {
         if (store.isUsed(name)) {
             throw new IOException(
@@ -248,6 +297,9 @@ public final class VolumeCommands implements CommandGroup {
 
     String remove(Arguments a) throws Exception {
         String name = a.text("VOLUME");
+        if (find(name).isEmpty() && replicated.exists(name)) {
+            return replicated.remove(name(name), a.has(YES));
+        }
         VolumeInfo volume = here(name);
         requireUnused(name);
         String what = switch (role(name).orElse(Role.RETAINED)) {
@@ -308,7 +360,11 @@ public final class VolumeCommands implements CommandGroup {
     @Override
     public Collection<String> names(String kind, String command, List<String> before) {
         return switch (kind) {
-            case "VOLUME" -> pinned.copies().stream().map(StateCopy::name).toList();
+            case "VOLUME" ->
+                Stream.concat(pinned.copies().stream(), replicated.located().map(Located::copy))
+                        .map(StateCopy::name)
+                        .distinct()
+                        .toList();
             case "DEPLOYMENT" ->
                 copies().map(one -> name(one.copy().name()).instance())
                         .distinct()

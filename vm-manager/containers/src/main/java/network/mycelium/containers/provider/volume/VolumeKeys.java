@@ -55,7 +55,8 @@ public final class VolumeKeys {
     }
 
     /// @return the volume's key; empty if it is not encrypted
-    static Optional<byte[]> key(Deployment deployment, Volume volume, SealedStatements sealed) throws IOException {
+    public static Optional<byte[]> key(Deployment deployment, Volume volume, SealedStatements sealed)
+            throws IOException {
         if (!volume.encrypted()) {
             return Optional.empty();
         }

@@ -10,15 +10,15 @@ import network.mycelium.containers.provider.directive.Directed;
 /// The name of a volume on a node: `DEPLOYMENT_SOURCE`. Names of deployments have no underscore. A stateful replica has
 /// its
 /// instance in place of the deployment, and a shared volume has [Volume#sharedOwner].
-record VolumeName(String instance, String source) {
+public record VolumeName(String instance, String source) {
     private static final Pattern FORM = Pattern.compile("([a-z0-9][a-z0-9.-]*)_([A-Za-z0-9][A-Za-z0-9._-]*)");
 
-    static VolumeName of(Deployment deployment, Volume volume) {
+    public static VolumeName of(Deployment deployment, Volume volume) {
         return new VolumeName(volume.owner(deployment), volume.source());
     }
 
     /// Empty for other names, such as that of a volume that is being restored.
-    static Optional<VolumeName> parse(String text) {
+    public static Optional<VolumeName> parse(String text) {
         Matcher parts = FORM.matcher(text);
         return parts.matches() ? Optional.of(new VolumeName(parts.group(1), parts.group(2))) : Optional.empty();
     }
@@ -30,12 +30,12 @@ record VolumeName(String instance, String source) {
     }
 
     /// The key of its deployment's directive.
-    String key() {
+    public String key() {
         return Directed.COMPONENT + "/" + instance;
     }
 
     /// How a deployment mounts it; empty if it does not.
-    Optional<Volume> in(Deployment deployment) {
+    public Optional<Volume> in(Deployment deployment) {
         return deployment.volumes().stream()
                 .filter(one -> of(deployment, one).equals(this) && one.kind() != Volume.Kind.HOST)
                 .findFirst();

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Tenants;
@@ -59,6 +60,20 @@ public final class Volumes {
                 min = "5",
                 max = "86400")
         int save_seconds() default 60;
+
+        @AttributeDefinition(
+                description = "MiB per second at which a replicated volume rebuilds its copies; applies from the next"
+                        + " start of its container",
+                min = "1",
+                max = "100000")
+        int rebuild_mebibytes() default 50;
+
+        @AttributeDefinition(
+                description = "Seconds that a copy of a replicated volume may be missing before another node gets one;"
+                        + " applies from the next start of its container",
+                min = "10",
+                max = "604800")
+        int replace_seconds() default 600;
     }
 
     private final Path permitted;
@@ -73,6 +88,8 @@ public final class Volumes {
     private final Map<String, VolumeSaver> savers = new ConcurrentHashMap<>();
 
     private volatile Duration interval;
+    private volatile Config config;
+    private volatile TenantVolumes quotas;
 
     // Where the network stores content, and agrees on what is newest: only volumes of the network take them.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -101,7 +118,9 @@ public final class Volumes {
                         .formatted(
                                 host.id(),
                                 identity.member(host.id()).map(Member::name).orElse("")));
-        store.sizes(new TenantVolumes(store, tenants::quota));
+        this.quotas = new TenantVolumes(store, tenants::quota);
+        store.sizes(quotas);
+        this.config = config;
     }
 
     /// @param node gives its peer id, and its name after a space
@@ -118,6 +137,7 @@ public final class Volumes {
     /// Running containers are unaffected. New volumes get the new limit.
     @Modified
     void modified(Config config) {
+        this.config = config;
         store.limit((long) config.gigabytes() << 30);
         interval = Duration.ofSeconds(config.save_seconds());
     }
@@ -126,22 +146,27 @@ public final class Volumes {
     ///
     /// @throws IOException if one cannot be had here, with what to do
     public Held hold(Deployment deployment) throws IOException {
-        return hold(deployment, false);
+        return hold(deployment, Map.of());
+    }
+
+    /// @param replicated the directories of its replicated volumes, by their sources
+    Held hold(Deployment deployment, Map<String, Path> replicated) throws IOException {
+        return hold(deployment, replicated, false);
     }
 
     /// Adopts the volumes of a container that ran before this process started.
     ///
     /// @throws IOException if it must end, for another node has gone on with them
     public Held adopt(Deployment deployment) throws IOException {
-        return hold(deployment, true);
+        return hold(deployment, Map.of(), true);
     }
 
-    private Held hold(Deployment deployment, boolean runs) throws IOException {
+    private Held hold(Deployment deployment, Map<String, Path> replicated, boolean runs) throws IOException {
         var held = new HeldVolumes();
         boolean done = false;
         try {
             for (Volume volume : deployment.volumes()) {
-                held.mounts.add(hold(deployment, volume, held, runs));
+                held.mounts.add(hold(deployment, volume, held, replicated, runs));
             }
             done = true;
             return held;
@@ -152,7 +177,9 @@ public final class Volumes {
         }
     }
 
-    private Mount hold(Deployment deployment, Volume volume, HeldVolumes held, boolean runs) throws IOException {
+    private Mount hold(
+            Deployment deployment, Volume volume, HeldVolumes held, Map<String, Path> replicated, boolean runs)
+            throws IOException {
         return switch (volume.kind()) {
             case MEMORY -> Mount.inMemory(volume.target());
             case HOST -> {
@@ -168,6 +195,13 @@ public final class Volumes {
                 held.ends.add(() -> store.close(name));
                 store.markCache(name, false);
                 yield new Mount(folder, volume.target(), volume.readOnly(), false);
+            }
+            case REPLICATED -> {
+                if (!replicated.containsKey(volume.source())) {
+                    throw new IOException(
+                            "its replicated volume %s ended with the node's process".formatted(volume.source()));
+                }
+                yield new Mount(replicated.get(volume.source()), volume.target(), volume.readOnly(), false);
             }
             case NETWORK -> {
                 if (ContentFolders.isContent(volume.source())) {
@@ -242,7 +276,29 @@ public final class Volumes {
         });
     }
 
-    VolumeStore store() {
+    /// @param bytes of all copies of a new replicated volume
+    /// @param copies of the replicated volumes on all nodes
+    /// @throws IOException if they would exceed the quota of its namespace
+    public void checkQuota(String name, long bytes, List<StateCopy> copies) throws IOException {
+        quotas.checkReplicated(name, bytes, copies);
+    }
+
+    /// Bytes per second for the rebuilds of one replicated volume.
+    public long rebuildRate() {
+        return (long) config.rebuild_mebibytes() << 20;
+    }
+
+    /// How long a copy of a replicated volume may be missing.
+    public Duration replaceAfter() {
+        return Duration.ofSeconds(config.replace_seconds());
+    }
+
+    /// Null while the component spores is not loaded.
+    public Coordination coordination() {
+        return coordination;
+    }
+
+    public VolumeStore store() {
         return store;
     }
 

@@ -64,6 +64,16 @@ class AdmissionTest {
     }
 
     @Test
+    void a_replicated_volume_counts_once_for_each_copy() {
+        String volume = "'volumes': [{'kind': 'replicated', 'source': 'd', 'target': '/d', 'sizeGiB': %d}]";
+        assertThat(Admission.refusal(QUOTA, List.of(), tenant("db", volume.formatted(1))))
+                .isEmpty();
+        assertThat(Admission.refusal(QUOTA, List.of(), tenant("db", volume.formatted(2)))
+                        .orElseThrow())
+                .startsWith("the volume quota");
+    }
+
+    @Test
     void a_namespace_above_its_quota_can_shrink() {
         List<Deployment> members = List.of(tenant("a", "'replicas': 4"), tenant("b", "'replicas': 3"));
         assertThat(Admission.refusal(QUOTA, members, tenant("b", "'replicas': 2")))

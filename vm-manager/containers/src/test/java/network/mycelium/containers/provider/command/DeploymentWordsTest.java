@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.component.director.file.FileDocumentReader;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Volume;
@@ -126,6 +127,25 @@ class DeploymentWordsTest {
         Path file = Files.writeString(folder.resolve("app.json"), "{\"name\": \"app\", \"image\": \"a\"}");
         assertThat(deployment("--file", file.toString()).name()).isEqualTo("app");
         assertThatThrownBy(() -> deployment("other", "--file", file.toString())).isInstanceOf(UsageException.class);
+    }
+
+    @Test
+    void the_options_of_a_replicated_volume_are_its_fields() throws IOException {
+        assertThat(deployment("--image", "a", "--volume", "d:/data:replicated,size=20G,copies=2,min-copies=2,encrypted")
+                        .volumes())
+                .containsExactly(new Volume(
+                        Volume.Kind.REPLICATED,
+                        "d",
+                        "/data",
+                        false,
+                        true,
+                        false,
+                        Optional.of(new Mirroring(20, 2, 2))));
+        for (String bad : List.of(
+                "d:/data:replicated,size=500M", "d:/data:copies=2", "/d:/data:replicated", "d:/data:replicated,")) {
+            assertThatThrownBy(() -> deployment("--image", "a", "--volume", bad))
+                    .hasMessageMatching("(?s).*(Invalid option|volumes\\[0]).*");
+        }
     }
 
     @Test

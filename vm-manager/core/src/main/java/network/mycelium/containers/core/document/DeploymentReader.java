@@ -1,5 +1,6 @@
 package network.mycelium.containers.core.document;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +71,12 @@ final class DeploymentReader {
         Fields security = fields.object("security");
         var podReader = new PodReader(fields);
         Pod pod = podReader.read(driver, ports, security);
-        List<Volume> volumes = podReader.volumes();
+        List<Volume> volumes = new ArrayList<>(podReader.volumes());
         // Two would write to it at once, or one wait for the other while it moves.
-        boolean writes =
-                volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
-        Optional<Machine> machine = MachineReader.read(fields);
+        boolean isReplicated = volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.REPLICATED);
+        boolean writes = isReplicated
+                || volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
+        Optional<Machine> machine = MachineReader.read(fields, volumes);
         Fields placement = fields.object("placement");
         Replication replication = ReplicationReader.read(fields, placement);
         // A stateful replica that no local volume pins to a node needs a fence, so that it runs only once.
@@ -93,9 +95,11 @@ final class DeploymentReader {
                             .formatted(
                                     machine.isPresent()
                                             ? "a VM has one disk and one address"
-                                            : writes
-                                                    ? "only one container may write to a network volume"
-                                                    : "a singleton has one replica"));
+                                            : isReplicated
+                                                    ? "without \"stateful\", only one container may mount a replicated volume"
+                                                    : writes
+                                                            ? "only one container may write to a network volume"
+                                                            : "a singleton has one replica"));
         }
         var deployment = new Deployment(
                 name,
@@ -111,7 +115,7 @@ final class DeploymentReader {
                 replication,
                 fields.choice("class", ServiceClass.USER_APPLICATION),
                 ResourcesReader.read(fields.object("resources"), machine.isPresent()),
-                volumes,
+                List.copyOf(volumes),
                 FileReader.given(fields, "config", "/run/config/"),
                 FileReader.given(fields, "secrets", "/run/secrets/"),
                 driver.isBuiltIn() ? HealthReader.read(fields, ports, machine.isPresent()) : Optional.empty(),
@@ -135,6 +139,7 @@ final class DeploymentReader {
         ReplicationReader.check(fields, deployment);
         fields.done();
         FileReader.checkTargets(fields, deployment);
+        FileReader.checkReplicated(fields, deployment);
         return deployment;
     }
 

@@ -6,11 +6,14 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Given;
+import network.mycelium.containers.core.Driver;
+import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.Volume.Kind;
 import network.mycelium.support.json.Fields;
@@ -71,7 +74,7 @@ final class FileReader {
         Kind kind = fields.choice("kind", fields.has("source") ? Kind.LOCAL : Kind.MEMORY);
         String source = switch (kind) {
             case HOST -> fields.text("source", "", PATH, "an absolute path of the node");
-            case LOCAL, NETWORK, MEMORY -> fields.text("source", "", NAME, A_NAME);
+            case LOCAL, NETWORK, MEMORY, REPLICATED -> fields.text("source", "", NAME, A_NAME);
         };
         if (source.isEmpty() && kind != Kind.MEMORY) {
             throw fields.fault("source", "every volume but a memory volume requires one");
@@ -86,7 +89,61 @@ final class FileReader {
                 target(fields, "target", ""),
                 fields.truth("readOnly", false),
                 fields.truth("encrypted", false),
-                shared);
+                shared,
+                mirroring(fields, kind));
+    }
+
+    private static Optional<Mirroring> mirroring(Fields fields, Kind kind) {
+        if (kind != Kind.REPLICATED) {
+            for (String name : List.of("sizeGiB", "copies", "minCopies")) {
+                if (fields.has(name)) {
+                    throw fields.fault(name, "this requires \"kind\": \"replicated\"");
+                }
+            }
+            return Optional.empty();
+        }
+        if (fields.text("source", "").startsWith(Volume.VM)) {
+            throw fields.fault("source", "names that begin with \"vm.\" are for the replicated disks of VMs");
+        }
+        return Optional.of(
+                mirroring(fields, fields.number("sizeGiB", Mirroring.DEFAULT.sizeGiB(), 1, Mirroring.MAX_GIB)));
+    }
+
+    static Mirroring mirroring(Fields fields, int sizeGiB) {
+        var mirroring = new Mirroring(
+                sizeGiB,
+                fields.number("copies", Mirroring.DEFAULT.copies(), 1, Mirroring.MAX_COPIES),
+                fields.number("minCopies", Mirroring.DEFAULT.minCopies(), 1, Mirroring.MAX_COPIES));
+        if (mirroring.minCopies() > mirroring.wanted()) {
+            throw fields.fault("minCopies", "expected at most copies, which is " + mirroring.wanted());
+        }
+        return mirroring;
+    }
+
+    /// The mounts of one replicated volume describe the same device.
+    static void checkReplicated(Fields fields, Deployment deployment) {
+        for (Volume volume : deployment.volumes()) {
+            boolean differs = volume.kind() == Kind.REPLICATED
+                    && deployment.volumes().stream()
+                            .filter(other -> other.source().equals(volume.source()) && other.kind() != Kind.MEMORY)
+                            .anyMatch(other -> !other.mirroring().equals(volume.mirroring())
+                                    || other.encrypted() != volume.encrypted());
+            if (differs) {
+                throw fields.fault(
+                        "volumes",
+                        "the mounts of %s differ in kind, sizeGiB, copies, minCopies or encrypted"
+                                .formatted(volume.source()));
+            }
+        }
+        if (deployment.hasReplicatedVolume() && !deployment.driver().isBuiltIn()) {
+            throw fields.fault("volumes", "a replicated volume requires the driver " + Driver.CONTAINER);
+        }
+        if (deployment.hasReplicatedVolume() && !deployment.placement().grant().isEmpty()) {
+            throw fields.fault("volumes", "a replicated volume cannot be used in a grant, which is on one node");
+        }
+        if (deployment.hasReplicatedVolume() && deployment.job().isPresent()) {
+            throw fields.fault("volumes", "a job cannot mount a replicated volume: use a local or network volume");
+        }
     }
 
     /// @param folder the default directory of the files

@@ -1,10 +1,13 @@
 package network.mycelium.containers.core.document;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.Machine;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.support.json.Fields;
 
 /// The field `machine`, and what a virtual machine cannot have.
@@ -26,7 +29,8 @@ final class MachineReader {
 
     private MachineReader() {}
 
-    static Optional<Machine> read(Fields fields) {
+    /// @param volumes takes the VM's disks if they are replicated
+    static Optional<Machine> read(Fields fields, List<Volume> volumes) {
         if (!fields.has("machine")) {
             return Optional.empty();
         }
@@ -53,8 +57,35 @@ final class MachineReader {
                 machine.truth("ramBackup", false),
                 hardware(machine),
                 assigned(fields.object(Machine.Assigned.FIELD)));
+        if (machine.has("replicated")) {
+            addReplicated(machine, read, volumes);
+        }
         machine.done();
         return Optional.of(read);
+    }
+
+    private static void addReplicated(Fields fields, Machine machine, List<Volume> volumes) {
+        if (machine.diskGiB() == 0) {
+            throw fields.fault("diskGiB", "a replicated disk requires a size: set this field, or --disk");
+        }
+        if (machine.ramBackup()) {
+            throw fields.fault("replicated", "ramBackup replicates the disks already: set only one of the two");
+        }
+        Map<String, Integer> sizes = new LinkedHashMap<>(Map.of(Volume.VM_DISK, machine.diskGiB()));
+        machine.hardware().dataDisks().forEach(disk -> sizes.put(Volume.vmDataDisk(disk.name()), disk.sizeGiB()));
+        if (machine.hardware().firmware() == Machine.Firmware.UEFI) {
+            sizes.put(Volume.VM_UEFI, 1);
+        }
+        Fields replicated = fields.object("replicated");
+        sizes.forEach((source, size) -> volumes.add(new Volume(
+                Volume.Kind.REPLICATED,
+                source,
+                "/" + source,
+                false,
+                false,
+                false,
+                Optional.of(FileReader.mirroring(replicated, size)))));
+        replicated.done();
     }
 
     private static Machine.Hardware hardware(Fields machine) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Companion.VolumeMount;
 import network.mycelium.containers.core.Driver;
+import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Pod;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Resources;
@@ -117,6 +118,13 @@ final class PodReader {
                 throw fields.fault(
                         "volumes",
                         "the network volume %s is read-only in an earlier container, so it must be here too"
+                                .formatted(wanted.source()));
+            }
+            if (wanted.mirroring().filter(one -> !one.equals(Mirroring.DEFAULT)).isPresent()
+                    && !wanted.mirroring().equals(first.mirroring())) {
+                throw fields.fault(
+                        "volumes",
+                        "set sizeGiB, copies and minCopies where the volume %s is first named"
                                 .formatted(wanted.source()));
             }
             if (wanted.encrypted() && !first.encrypted()) {

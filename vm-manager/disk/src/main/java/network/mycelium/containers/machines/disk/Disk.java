@@ -19,7 +19,7 @@ import network.mycelium.ram.GuestDisk;
 /// a power cut; of later writes a power cut leaves each sector old or new, as on any disk.
 ///
 /// Thread-safe. Writes are serialized; reads do not wait for them.
-public final class Disk implements GuestDisk, AutoCloseable {
+public final class Disk implements GuestDisk, BlockDevice, AutoCloseable {
     /// Its map then takes 16 MiB of memory.
     public static final long LARGEST = 512L << 30;
 
@@ -119,7 +119,8 @@ public final class Disk implements GuestDisk, AutoCloseable {
     }
 
     /// Whether the file system has no space for what is written.
-    boolean full() throws IOException {
+    @Override
+    public boolean full() throws IOException {
         return Files.getFileStore(folder).getUsableSpace() < SPACE;
     }
 
@@ -176,6 +177,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
     }
 
     /// @throws IOException also if a change listener failed; the disk is changed in that case
+    @Override
     public void write(long offset, ByteBuffer from) throws IOException {
         check(offset, from.remaining());
         change(() -> put(offset, from.duplicate()), hearing -> hearing.written(offset, from.asReadOnlyBuffer()));
@@ -183,6 +185,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
     }
 
     /// Has a part read as zeros, and gives its space back where the file system can do that.
+    @Override
     public void zero(Range range) throws IOException {
         check(range.offset(), range.length());
         change(() -> clear(range.offset(), range.offset() + range.length()), hearing -> hearing.zeroed(range));
@@ -191,10 +194,14 @@ public final class Disk implements GuestDisk, AutoCloseable {
     /// Frees the written blocks in a range, which then read as zeros. Other blocks take no space, and zeroing them
     /// would
     /// make snapshots and standbys process all the free space of a guest.
-    void discard(Range range) throws IOException {
+    @Override
+    public void discard(Range range) throws IOException {
         check(range.offset(), range.length());
-        long end = range.offset() + range.length();
-        for (long at = range.offset(); at < end; ) {
+        // What is no whole block may stay.
+        long first = (range.offset() + BlockMap.BLOCK - 1) / BlockMap.BLOCK * BlockMap.BLOCK;
+        long limit = range.offset() + range.length();
+        long end = limit == bytes ? limit : limit / BlockMap.BLOCK * BlockMap.BLOCK;
+        for (long at = first; at < end; ) {
             long alike = map.alike(at, end);
             if (alike > 0) {
                 zero(new Range(at, alike - at));
@@ -248,6 +255,7 @@ public final class Disk implements GuestDisk, AutoCloseable {
     /// Has all that was written before survive a power cut. Costs nothing if nothing was written since the last time.
     ///
     /// After a failure the disk's content is unknown, so all further calls fail until it is reopened.
+    @Override
     public void flush() throws IOException {
         flushing.lock();
         try {

@@ -28,7 +28,7 @@ public final class DiskServer implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Path socket;
-    private final Disk disk;
+    private final BlockDevice disk;
     private final ServerSocketChannel door;
     private final Set<SocketChannel> clients = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(
@@ -37,7 +37,7 @@ public final class DiskServer implements AutoCloseable {
     private final ExecutorService acceptor = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("disk-door").factory());
 
-    private DiskServer(Path socket, Disk disk, ServerSocketChannel door) {
+    private DiskServer(Path socket, BlockDevice disk, ServerSocketChannel door) {
         this.socket = socket;
         this.disk = disk;
         this.door = door;
@@ -46,7 +46,7 @@ public final class DiskServer implements AutoCloseable {
     /// Begins to serve. What an ended process left at the socket's place is replaced.
     ///
     /// @param disk is not closed with this
-    public static DiskServer start(Path socket, Disk disk) throws IOException {
+    public static DiskServer start(Path socket, BlockDevice disk) throws IOException {
         Files.deleteIfExists(socket);
         ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {

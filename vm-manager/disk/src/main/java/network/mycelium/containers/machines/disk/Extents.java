@@ -15,11 +15,12 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// Linux file system operations on ranges of files, for which Java has no API. Thread-safe.
 @SuppressWarnings("restricted")
-final class Extents implements AutoCloseable {
+public final class Extents implements AutoCloseable {
     private static final Linker LINKER = Linker.nativeLinker();
     private static final StructLayout STATE = Linker.Option.captureStateLayout();
     private static final VarHandle ERROR = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
@@ -30,6 +31,16 @@ final class Extents implements AutoCloseable {
             call("fallocate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
     private static final MethodHandle CONTROL = call(
             "ioctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT), Linker.Option.firstVariadicArg(2));
+
+    private static final MethodHandle SEEK =
+            call("lseek", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle ADVISE =
+            call("posix_fadvise", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+
+    private static final int SEEK_DATA = 3;
+    private static final int DONT_NEED = 4;
+    /// ENXIO: only a hole follows.
+    private static final int NO_DATA = 6;
 
     /// O_RDWR and O_CLOEXEC.
     private static final int OPEN_FLAGS = 0x80002;
@@ -42,7 +53,7 @@ final class Extents implements AutoCloseable {
     private final Path path;
     private final int file;
 
-    Extents(Path path) throws IOException {
+    public Extents(Path path) throws IOException {
         this.path = path;
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(path.toString());
@@ -83,8 +94,30 @@ final class Extents implements AutoCloseable {
     /// Gives the space back; what stood there reads as zeros.
     ///
     /// @return whether the file system can do that
-    boolean punch(long offset, long length) throws IOException {
+    public boolean punch(long offset, long length) throws IOException {
         return make("fallocate", state -> (int) ALLOCATE.invokeExact(state, file, HOLE, offset, length)) == 0;
+    }
+
+    /// The first offset from this one on that is in no hole; empty if there is none.
+    public OptionalLong nextData(long offset) throws IOException {
+        long[] found = {offset};
+        make("lseek", state -> {
+            long result = (long) SEEK.invokeExact(state, file, offset, SEEK_DATA);
+            if (result < 0 && (int) ERROR.get(state, 0L) != NO_DATA) {
+                return -1;
+            }
+            found[0] = result;
+            return 0;
+        });
+        return found[0] < 0 ? OptionalLong.empty() : OptionalLong.of(found[0]);
+    }
+
+    /// Drops the file's clean pages from the cache. Linux counts pages whose write has failed as clean.
+    public void dropCache() throws IOException {
+        int error = make("posix_fadvise", state -> (int) ADVISE.invokeExact(state, file, 0L, 0L, DONT_NEED));
+        if (error != 0) {
+            throw new IOException("posix_fadvise of %s failed with error %d".formatted(path, error));
+        }
     }
 
     /// Makes this file the same as another, with one copy on the disk until either is changed.

@@ -5,11 +5,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.ram.GuestDisk.Range;
 
@@ -46,14 +48,15 @@ final class Requests implements Runnable {
     private static final int FULL = 28;
 
     private final SocketChannel channel;
-    private final Disk disk;
+    private final BlockDevice disk;
     private final Executor threads;
     private final Wire wire;
     private final Semaphore places = new Semaphore(TOGETHER);
     private final Queue<ByteBuffer> buffers = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<String> lastFailure = new AtomicReference<>();
     private final ReentrantLock sending = new ReentrantLock();
 
-    Requests(SocketChannel channel, Disk disk, Executor threads) {
+    Requests(SocketChannel channel, BlockDevice disk, Executor threads) {
         this.channel = channel;
         this.disk = disk;
         this.threads = threads;
@@ -168,15 +171,9 @@ final class Requests implements Runnable {
     }
 
     private void serve(Request request, ByteBuffer buffer) throws IOException {
-        long end = request.offset + request.bytes();
         switch (request.type) {
             case READ -> read(request, buffer);
-            case TRIM -> {
-                // What is no whole block may stay.
-                long first = (request.offset + BlockMap.BLOCK - 1) / BlockMap.BLOCK * BlockMap.BLOCK;
-                long last = end == disk.bytes() ? end : end / BlockMap.BLOCK * BlockMap.BLOCK;
-                finish(request, () -> disk.discard(new Range(Math.min(first, last), Math.max(0, last - first))));
-            }
+            case TRIM -> finish(request, () -> disk.discard(new Range(request.offset, request.bytes())));
             case WRITE_ZEROES -> finish(request, () -> disk.zero(new Range(request.offset, request.bytes())));
             default -> finish(request, disk::flush);
         }
@@ -192,7 +189,8 @@ final class Requests implements Runnable {
             change.make();
             return 0;
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "A virtual machine''s disk failed: {0}", e.getMessage());
+            boolean isNew = !Objects.equals(lastFailure.getAndSet(e.getMessage()), e.getMessage());
+            LOG.log(isNew ? Level.WARNING : Level.DEBUG, "A disk or volume failed: {0}", e.getMessage());
             return disk.full() ? FULL : FAILED;
         }
     }

@@ -85,18 +85,34 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values) {
     /// renamed one, would find it empty.
     private void named(Node mount, String source, String target, boolean isReadOnly) {
         Node defined = definition("volumes", source, mount);
-        if (!Set.of("", "local").contains(defined.get("driver").text())) {
-            throw defined.get("driver").fault("not supported: expected local, or kind: network under x-mycelium");
+        String driver = defined.get("driver").text();
+        if (!Set.of("", "local", "replicated").contains(driver)) {
+            throw defined.get("driver")
+                    .fault("not supported: expected local or replicated, or kind: network under x-mycelium");
         }
-        Map<String, Object> volume =
-                volume("local", defined.get("name").or(mount.get("source")).text(), target, isReadOnly);
+        Map<String, Object> volume = volume(
+                driver.isEmpty() ? "local" : driver,
+                defined.get("name").or(mount.get("source")).text(),
+                target,
+                isReadOnly);
         defined.get(Translator.EXTENSION).map().forEach((field, value) -> volume.put(field, value.plain()));
+        if ("replicated".equals(volume.get("kind")) && users(source) > 1) {
+            throw mount.fault("only one service can mount the replicated volume " + source);
+        }
         boolean isPerReplica = draft.service.get("deploy", "mode").text().equals("global")
                 || draft.service.get(Translator.EXTENSION, "stateful").isTrue();
         if ("local".equals(volume.get("kind")) && !isPerReplica) {
             volume.putIfAbsent("shared", true);
         }
         draft.add("volumes", volume, mount);
+    }
+
+    private long users(String volume) {
+        return draft.project.model().get("services").map().values().stream()
+                .filter(service -> service.get("volumes").list().stream()
+                        .anyMatch(mount -> mount.get("type").text().equals("volume")
+                                && mount.get("source").text().equals(volume)))
+                .count();
     }
 
     private Node definition(String key, String name, Node use) {

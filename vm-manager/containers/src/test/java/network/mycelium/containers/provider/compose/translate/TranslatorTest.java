@@ -141,6 +141,23 @@ class TranslatorTest {
     }
 
     @Test
+    void the_driver_replicated_makes_a_volume_that_one_service_mounts() {
+        String file = """
+                services:
+                  db: {image: a, volumes: ['data:/data']}
+                  %s
+                volumes:
+                  data: {driver: replicated, x-mycelium: {sizeGiB: 20}}
+                """;
+
+        assertThat(new TestProject(file.formatted("")).document("db").fields().get("volumes"))
+                .isEqualTo(json("[{'kind': 'replicated', 'source': 'data', 'target': '/data', 'sizeGiB': 20}]"));
+        assertThatThrownBy(
+                        () -> new TestProject(file.formatted("other: {image: a, volumes: ['data:/data']}")).translate())
+                .hasMessageContaining("only one service can mount the replicated volume data");
+    }
+
+    @Test
     void secret_variables_and_files_of_the_caller_are_stored_outside_of_the_document() {
         TestProject project = new TestProject("""
                 services:

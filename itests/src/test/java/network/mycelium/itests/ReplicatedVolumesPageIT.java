@@ -1,0 +1,197 @@
+package network.mycelium.itests;
+
+import static network.mycelium.testkit.TestNetwork.SOON;
+import static network.mycelium.testkit.TestNetwork.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
+import network.mycelium.testkit.hosts.ContainerNetwork;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs docs/replicated-volumes.md on three hosts, with the faults that it describes. The founder never fails.
+@Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("containers")
+class ReplicatedVolumesPageIT {
+    private static final String PAGE = "docs/replicated-volumes.md";
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
+    @TempDir
+    static Path temp;
+
+    private static ContainerNetwork network;
+    private static NodeProcess founder;
+    private static DocumentedNodes pages;
+
+    @BeforeAll
+    static void nodes() throws Exception {
+        assumeTrue(
+                Files.exists(Path.of("/usr/bin/qemu-storage-daemon")),
+                "qemu-storage-daemon is missing; scripts/test-needs installs it");
+        Files.createSymbolicLink(
+                Files.createDirectories(temp.resolve("home/.mycelium")).resolve("node"), temp.resolve("node0"));
+        network = new ContainerNetwork(temp, 3);
+        founder = network.nodes.getFirst();
+        pages = new DocumentedNodes(temp);
+        network.push("busybox");
+        TestNetwork.direct(founder, "spores");
+        network.awaitVoters(3);
+    }
+
+    @AfterAll
+    static void gone() throws Exception {
+        if (network != null) {
+            network.close();
+        }
+    }
+
+    private static void run(int block, int birch) throws Exception {
+        String page = Files.readString(ForeignPeers.checkout().resolve(PAGE))
+                .replace("birch", "node" + birch)
+                .replace("cedar", "node" + (3 - birch));
+        List<ConsoleBlock> blocks = ConsoleBlock.of(PAGE, page.lines().toList());
+        assertThat(blocks).hasSize(8).allMatch(ConsoleBlock::isRun);
+        assertThat(pages.run(blocks.get(block))).isEmpty();
+    }
+
+    private static void awaitCopies(String deployment, String... states) {
+        await().atMost(LONGEST)
+                .untilAsserted(() -> assertThat(rows(founder, "volume", "list", deployment))
+                        .extracting(row -> row.getString("copy"))
+                        .containsExactlyInAnyOrder(states));
+    }
+
+    /// Waits until the deployment serves on another node than this one.
+    private static int awaitHolder(String deployment, int other) {
+        return await().atMost(LONGEST)
+                .until(() -> network.holders(deployment), all -> all.size() == 1 && all.getFirst() != other)
+                .getFirst();
+    }
+
+    private static String in(String deployment, String script) throws IOException {
+        return network.container("exec", deployment, "--", "sh", "-c", script)
+                .ok()
+                .out()
+                .strip();
+    }
+
+    private static void deploy(String name, String options, String... more) throws IOException {
+        founder.send("node", "maintenance", "30").ok();
+        await().atMost(SOON)
+                .until(() -> rows(network.nodes.get(1), "network", "nodes").stream()
+                        .anyMatch(node -> !node.isNull("maintenance")));
+        String words =
+                "%s --image busybox --command sleep --command 100000 --wait 300 --volume data:/data:replicated,size=1G,%s";
+        network.deploy(Stream.concat(Stream.of(words.formatted(name, options).split(" ")), Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void postgresql_fails_over_grows_and_is_restored_from_a_snapshot() throws Exception {
+        founder.send("node", "maintenance", "off").ok();
+        network.push("postgres");
+        run(0, 1);
+        if (network.holders("db").equals(List.of(0))) {
+            assertThat(founder.send("node", "maintenance", "30").ok().out()).contains("The node is drained.");
+            founder.send("node", "maintenance", "off").ok();
+        }
+        int birch = awaitHolder("db", 0);
+        awaitCopies("db", "current", "in-sync", "in-sync");
+
+        network.cutPower(birch);
+        awaitHolder("db", birch);
+        await().atMost(LONGEST)
+                .until(() -> in("db", "/usr/lib/postgresql/15/bin/pg_isready -h localhost || :")
+                        .contains("accepting"));
+        run(1, birch);
+        network.bootAgain(birch);
+        awaitCopies("db", "current", "in-sync", "in-sync");
+
+        run(4, birch);
+        await().atMost(LONGEST).until(() -> Long.parseLong(in("db", "df -m /data | awk 'END { print $2 }'")) > 2_800);
+        assertThat(network.container("deploy", "db", "--volume", "data:/data:replicated,size=1G")
+                        .err())
+                .contains("cannot shrink");
+        assertThat(network.container("deploy", "db", "--volume", "data:/data").err())
+                .contains("is a replicated volume");
+        assertThat(founder.send("volume", "remove", "db_data", "--yes").err()).contains("in use");
+        assertThat(founder.send("volume", "force", "db_data", "node1", "--yes").err())
+                .contains("Nothing has to be forced");
+
+        run(5, birch);
+        run(6, birch);
+        awaitCopies("db");
+        run(7, birch);
+        awaitCopies("db", "current", "in-sync", "in-sync");
+        network.undeploy("db");
+        awaitCopies("db", "current", "in-sync", "in-sync");
+    }
+
+    @Test
+    void without_an_in_sync_copy_the_container_waits_until_an_operator_forces_a_stale_one() throws Exception {
+        deploy("notes", "copies=2,encrypted");
+        int cedar = awaitHolder("notes", 0);
+        int birch = 3 - cedar;
+        awaitCopies("notes", "current", "in-sync");
+        in("notes", "echo both >/data/file; sync /data/file /data");
+        network.cutPower(birch);
+        in("notes", "echo cedar >/data/file; sync /data/file");
+        network.cutPower(cedar);
+        network.bootAgain(birch);
+
+        await().atMost(LONGEST)
+                .until(() -> network.container("services", "notes").out().contains("where notes_data is in sync"));
+        run(2, birch);
+        assertThat(founder.send("volume", "force", "notes_data", "node" + birch).exit())
+                .isEqualTo(1);
+        run(3, birch);
+        awaitHolder("notes", cedar);
+        assertThat(in("notes", "cat /data/file")).isEqualTo("both");
+
+        network.bootAgain(cedar);
+        awaitCopies("notes", "current", "in-sync", "retained");
+        String retained = rows(founder, "volume", "list", "notes").stream()
+                .filter(row -> row.getString("copy").equals("retained"))
+                .findFirst()
+                .orElseThrow()
+                .getString("name");
+        String file = temp.resolve("lost.tar").toString();
+        network.nodes.get(cedar).send("volume", "export", retained, file).ok();
+        assertThat(network.host(0).run("tar", "-xOf", file, "./file")).isEqualTo("cedar\n");
+        network.undeploy("notes");
+        network.awaitVoters(3);
+    }
+
+    @Test
+    void a_drain_of_a_stateful_replica_builds_a_copy_on_the_target_first() throws Exception {
+        deploy("solo", "copies=1", "--stateful");
+        int holder = awaitHolder("solo", 0);
+        in("solo/0", "echo unsynced >/data/file");
+
+        assertThat(network.nodes
+                        .get(holder)
+                        .send("node", "maintenance", "30")
+                        .ok()
+                        .out())
+                .contains("The node is drained.");
+
+        assertThat(awaitHolder("solo", holder)).isEqualTo(3 - holder);
+        assertThat(in("solo/0", "cat /data/file")).isEqualTo("unsynced");
+        awaitCopies("solo", "current");
+        network.nodes.get(holder).send("node", "maintenance", "off").ok();
+        network.undeploy("solo");
+    }
+}

@@ -1,0 +1,242 @@
+package network.mycelium.containers.provider.replicated;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import network.mycelium.containers.machines.disk.BlockDevice;
+import network.mycelium.containers.machines.disk.DiskServer;
+import network.mycelium.containers.secrets.Tool;
+import network.mycelium.containers.volumes.VolumeImage;
+
+/// A block device of this process as a mounted file system: ext4 on a loop device, on a file that
+/// qemu-storage-daemon serves by FUSE from an NBD socket.
+///
+/// Each mount has a new socket, and its daemon ends with this process. So a file system whose device was lost once
+/// fails for good, and never writes its outdated metadata to a volume that has changed since.
+final class DeviceMount implements AutoCloseable {
+    static final String DAEMON = "qemu-storage-daemon";
+    private static final Logger LOG = System.getLogger(DeviceMount.class.getName());
+    private static final Duration START = Duration.ofSeconds(30);
+    private static final Duration RESIZE = Duration.ofHours(6);
+    private static final String SOCKET = "nbd";
+    private static final String FILE = "device";
+    private static final String PID = "pid";
+    private static final String OUTPUT = "output";
+
+    /// Direct I/O must stay off: it sends concurrent writes, which corrupt each other in the FUSE export of QEMU 7.2.
+    /// Detaching a device that is in use frees it after its last use.
+    private static final String MOUNT = """
+            loop=$(losetup --find --show --direct-io=off "$1") || exit
+            mount -t ext4 -o nosuid,nodev,noatime,errors=remount-ro "$loop" "$2"
+            code=$?
+            losetup --detach "$loop"
+            exit $code""";
+
+    /// Exit code 1 means that e2fsck has repaired something, as after a power cut.
+    private static final String RESIZE_OFFLINE = "{ e2fsck -f -p \"$1\" || [ $? = 1 ]; } && resize2fs \"$1\"";
+
+    private final Path run;
+    private final Path mounted;
+    private final BlockDevice device;
+    private DiskServer server;
+    private Process daemon;
+    private boolean isMounted;
+    private Path data;
+
+    private DeviceMount(Path run, Path mounted, BlockDevice device) {
+        this.run = run;
+        this.mounted = mounted;
+        this.device = device;
+    }
+
+    /// Why this host cannot mount replicated volumes; empty if it can.
+    static Optional<String> problem() {
+        boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, DAEMON)));
+        return isInstalled && Files.exists(Path.of("/dev/fuse"))
+                ? Optional.empty()
+                : Optional.of("replicated volumes require /dev/fuse and %s (Debian's package qemu-system-common)"
+                        .formatted(DAEMON));
+    }
+
+    /// Mounts the device, and enlarges its file system if the device has grown.
+    ///
+    /// @param runtime has a short path, and is for the files of all mounts of this node
+    /// @param image the local copy behind the device
+    static DeviceMount open(Path runtime, Path mounted, BlockDevice device, Path image, Optional<byte[]> key)
+            throws IOException {
+        Path run = Files.createTempDirectory(Files.createDirectories(runtime), "");
+        var mount = new DeviceMount(run, mounted, device);
+        boolean done = false;
+        try {
+            mount.start();
+            mount.mount();
+            // ext4 leaves a few blocks at the end unused.
+            if (device.bytes() - VolumeImage.bytes(image) > 16 << 20) {
+                mount.resize();
+            }
+            mount.data = VolumeImage.open(mounted, key);
+            done = true;
+            return mount;
+        } finally {
+            if (!done) {
+                mount.close();
+            }
+        }
+    }
+
+    private void start() throws IOException {
+        server = DiskServer.start(run.resolve(SOCKET), device);
+        Path file = Files.createFile(run.resolve(FILE));
+        // In a session of its own, so that Ctrl-C in the node's terminal does not end it before its container.
+        daemon = spawn(new ProcessBuilder(
+                        "setpriv",
+                        "--pdeathsig",
+                        "KILL",
+                        "setsid",
+                        DAEMON,
+                        "--blockdev",
+                        "driver=nbd,node-name=volume,discard=unmap,server.type=unix,server.path=" + run.resolve(SOCKET),
+                        "--export",
+                        "type=fuse,id=volume,node-name=volume,writable=on,allow-other=off,mountpoint=" + file,
+                        "--pidfile",
+                        run.resolve(PID).toString())
+                .redirectErrorStream(true)
+                .redirectOutput(run.resolve(OUTPUT).toFile()));
+        long begun = System.nanoTime();
+        // It writes that file when its export is mounted.
+        while (!Files.exists(run.resolve(PID))) {
+            if (!daemon.isAlive() || System.nanoTime() - begun > START.toNanos()) {
+                throw new IOException("%s did not start: %s"
+                        .formatted(DAEMON, Files.readString(run.resolve(OUTPUT)).strip()));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+    }
+
+    /// The kernel kills the daemon when the thread that started it ends. A pipe or socket would not do: it stays open
+    /// while any thread of this process waits for the volume, which only the daemon's end releases.
+    private static Process spawn(ProcessBuilder builder) throws IOException {
+        var started = new CompletableFuture<Process>();
+        Thread.ofPlatform().daemon().name("volume-daemon").start(() -> {
+            try {
+                Process process = builder.start();
+                started.complete(process);
+                process.onExit().join();
+            } catch (IOException | RuntimeException e) {
+                started.completeExceptionally(e);
+            }
+        });
+        try {
+            return started.join();
+        } catch (CompletionException e) {
+            throw new IOException(
+                    "%s did not start: %s".formatted(DAEMON, e.getCause().getMessage()), e);
+        }
+    }
+
+    private void mount() throws IOException {
+        Files.createDirectories(mounted);
+        isMounted = true;
+        Tool.run(List.of("sh", "-c", MOUNT, "sh", run.resolve(FILE).toString(), mounted.toString()));
+    }
+
+    /// The kernel's resize is journaled, but requires CAP_SYS_RESOURCE.
+    private void resize() throws IOException {
+        try {
+            String loop = Tool.run(List.of("findmnt", "-n", "-o", "SOURCE", "--mountpoint", mounted.toString()));
+            Tool.run(List.of("resize2fs", loop), new byte[0], RESIZE);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Resizing {0} offline: {1}", mounted, e.getMessage());
+            // Unlike unmounting, this also stops writes through the copies of the mount in other namespaces.
+            Tool.run(List.of("mount", "-o", "remount,ro", mounted.toString()));
+            Tool.run(List.of("umount", mounted.toString()));
+            Tool.run(List.of("sh", "-c", RESIZE_OFFLINE, "sh", run.resolve(FILE).toString()), new byte[0], RESIZE);
+            mount();
+        }
+    }
+
+    /// The directory that the container sees.
+    Path data() {
+        return data;
+    }
+
+    /// Completes when the daemon has ended.
+    CompletionStage<Process> ended() {
+        return daemon.onExit();
+    }
+
+    /// Writes the file system's cache to the device.
+    void sync() throws IOException {
+        Tool.run(List.of("sync", "-f", mounted.toString()));
+    }
+
+    /// Flushes and unmounts. The device must not block for ever.
+    @Override
+    public void close() {
+        if (isMounted) {
+            // The supervisors of other containers have copies of the mount, so unmounting alone would not flush.
+            attempt(this::sync);
+            attempt(() -> Tool.run(List.of("mount", "-o", "remount,ro", mounted.toString())));
+            attempt(() -> VolumeImage.close(mounted));
+            unmount(mounted);
+        }
+        if (daemon != null) {
+            daemon.destroyForcibly();
+            daemon.onExit()
+                    .completeOnTimeout(daemon, START.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        }
+        if (server != null) {
+            attempt(server::close);
+        }
+        attempt(() -> remove(run));
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /// After a failure of the device most steps fail, and the others must run all the same.
+    private static void attempt(Step step) {
+        try {
+            step.run();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "A step of unmounting a volume failed: {0}", e.getMessage());
+        }
+    }
+
+    /// Also one that a killed process left, whose daemon is gone.
+    static void unmount(Path point) {
+        attempt(() -> Tool.run(List.of("umount", "--lazy", "--no-canonicalize", point.toString())));
+    }
+
+    private static void remove(Path run) throws IOException {
+        unmount(run.resolve(FILE));
+        for (String file : List.of(FILE, SOCKET, PID, OUTPUT)) {
+            Files.deleteIfExists(run.resolve(file));
+        }
+        Files.delete(run);
+    }
+
+    /// Removes what is left of the mounts of an earlier process.
+    static void clean(Path runtime) throws IOException {
+        if (Files.isDirectory(runtime)) {
+            try (Stream<Path> all = Files.list(runtime)) {
+                all.forEach(run -> attempt(() -> remove(run)));
+            }
+            attempt(() -> Files.delete(runtime));
+        }
+    }
+}

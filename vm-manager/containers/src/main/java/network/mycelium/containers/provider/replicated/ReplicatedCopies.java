@@ -1,0 +1,299 @@
+package network.mycelium.containers.provider.replicated;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.state.StateCopy;
+import network.mycelium.component.state.StateCopy.Use;
+import network.mycelium.component.state.StateHolder;
+import network.mycelium.containers.core.Mirroring;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.core.mirror.CopyState;
+import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.containers.provider.volume.Volumes;
+import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.Host;
+import network.mycelium.spores.Coordination;
+import network.mycelium.spores.CoordinationException;
+import network.mycelium.spores.Watch;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/// This node's copies of replicated volumes. It admits their writers, drops the copies that their records no longer
+/// name, and tells the scheduler which are in sync. Thread-safe.
+@Component(
+        service = {ReplicatedCopies.class, StateHolder.class},
+        immediate = true)
+public final class ReplicatedCopies implements StateHolder {
+    /// The [StateCopy#kind] of a copy.
+    public static final String KIND = "replicated volume";
+
+    private static final Logger LOG = System.getLogger(ReplicatedCopies.class.getName());
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final Duration FRESH = Duration.ofSeconds(3);
+
+    private record Listing(List<StateCopy> copies, Map<String, VolumeRecord> records, long atNanos) {}
+
+    final CopyStore store;
+    final VolumeRecords records;
+    final StorageNodes nodes;
+    /// The volumes that this node writes, by their names.
+    final Map<String, ActiveVolume> active = new ConcurrentSkipListMap<>();
+
+    private final ControlLoop loop = ControlLoop.adaptive("replicated-volumes", PERIOD, this::reconcile)
+            .on(Thread.ofPlatform().daemon());
+    private volatile Map<String, VolumeRecord> known = Map.of();
+    private volatile Listing listing;
+    /// Of the loop; null if the records are to be read again.
+    private Watch changes;
+
+    @Activate
+    public ReplicatedCopies(
+            BundleContext context,
+            @Reference Volumes volumes,
+            @Reference Director director,
+            @Reference NetworkIdentity identity,
+            @Reference Host host)
+            throws IOException {
+        this(
+                Path.of(context.getProperty("mycelium.home")),
+                volumes.store(),
+                volumes::coordination,
+                new StorageNodes(director, identity, host.id().toString()));
+    }
+
+    ReplicatedCopies(Path home, VolumeStore local, Supplier<Coordination> coordination, StorageNodes nodes)
+            throws IOException {
+        this.store = new CopyStore(home.resolve("state/containers/replicated"), local);
+        this.records = new VolumeRecords(coordination, nodes::present);
+        this.nodes = nodes;
+        store.clean();
+    }
+
+    @Activate
+    public void activate() {
+        loop.start();
+    }
+
+    @Deactivate
+    public void deactivate() throws InterruptedException {
+        loop.cancel();
+        loop.join();
+    }
+
+    /// Only the node that the record names as the writer is admitted, and only a signed deployment gets disk space.
+    CopyStore.Lease admit(Request.Open open) throws IOException {
+        VolumeName name = VolumeName.parse(open.volume()).orElseThrow(() -> new IOException("invalid volume name"));
+        VolumeRecord record = records.get(open.volume());
+        if (!record.writer().equals(open.writer())
+                || open.version() <= 0
+                || open.version() > record.version()
+                || open.bytes() != record.bytes()
+                || !record.members().contains(nodes.self())) {
+            throw new IOException("the volume's record names another writer, or not this node");
+        }
+        long present = store.find(open.volume()).map(CopyStore.Stored::bytes).orElse(0L);
+        long declared = nodes.declared(name)
+                .flatMap(Volume::mirroring)
+                .map(Mirroring::bytes)
+                .orElse(0L);
+        if (open.bytes() > Math.max(present, declared)) {
+            throw new IOException("it knows no deployment with a replicated volume of that name and size");
+        }
+        CopyStore.Lease lease = store.receive(open.volume(), record, nodes.self());
+        loop.wake();
+        return lease;
+    }
+
+    private boolean isNeeded() throws IOException {
+        return !store.names().isEmpty()
+                || nodes.director().directives().stream()
+                        .flatMap(one -> Directed.document(one).stream())
+                        .anyMatch(document -> document.contains("\"replicated\""));
+    }
+
+    private Duration reconcile() throws IOException {
+        if (!isNeeded()) {
+            changes = null;
+            return PERIOD;
+        }
+        try {
+            Watch last = changes;
+            changes = null;
+            if (last != null && last.next(PERIOD).isEmpty()) {
+                changes = last;
+            } else {
+                VolumeRecords.Listing all = records.all(PERIOD);
+                known = all.records();
+                changes = all.changes();
+            }
+        } catch (IOException | CoordinationException e) {
+            LOG.log(Level.DEBUG, "The records of replicated volumes are read again: {0}", e.getMessage());
+            return Duration.ofSeconds(1);
+        }
+        follow(known);
+        return Duration.ZERO;
+    }
+
+    void follow(Map<String, VolumeRecord> all) {
+        Set<String> reachable = nodes.reachable();
+        all.forEach((name, record) -> {
+            try {
+                if (VolumeName.parse(name).isPresent()) {
+                    store.reconcile(
+                            name, record, nodes.self(), record.inSync().stream().anyMatch(reachable::contains));
+                }
+            } catch (IOException e) {
+                LOG.log(Level.DEBUG, "The copy of {0} is looked at again: {1}", name, e.getMessage());
+            }
+        });
+    }
+
+    @Override
+    public String component() {
+        return Directed.COMPONENT;
+    }
+
+    @Override
+    public boolean isStateful(Directive directive) {
+        return false;
+    }
+
+    @Override
+    public boolean isListed() {
+        return listing != null;
+    }
+
+    @Override
+    public List<StateCopy> copies() {
+        Listing last = listing;
+        Map<String, VolumeRecord> all = known;
+        if (last != null && last.records == all && System.nanoTime() - last.atNanos < FRESH.toNanos()) {
+            return last.copies;
+        }
+        try {
+            List<StateCopy> copies = new ArrayList<>();
+            for (String name : store.names()) {
+                describe(name, Optional.ofNullable(all.get(name))).ifPresent(copies::add);
+            }
+            listing = new Listing(List.copyOf(copies), all, System.nanoTime());
+            return listing.copies;
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The copies are listed again in a moment", e);
+            return last == null ? List.of() : last.copies;
+        }
+    }
+
+    private Optional<StateCopy> describe(String text, Optional<VolumeRecord> record) {
+        try {
+            return store.find(text)
+                    // Without a record, one that no writer has opened is the rest of a failed creation.
+                    .filter(one -> one.state().version() > 0 || record.isPresent())
+                    .flatMap(one -> VolumeName.parse(text)
+                            .map(name -> new StateCopy(
+                                    name.key(),
+                                    KIND,
+                                    text,
+                                    Optional.ofNullable(active.get(text))
+                                            .flatMap(ActiveVolume::used)
+                                            .orElse(one.used()),
+                                    one.bytes(),
+                                    one.modified(),
+                                    use(name, one.state(), record))));
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The copy of {0} is not listed: {1}", text, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private Use use(VolumeName name, CopyState state, Optional<VolumeRecord> record) {
+        if (!state.complete()) {
+            return Use.RETAINED;
+        }
+        boolean isInSync =
+                record.map(one -> one.inSync().contains(nodes.self())).orElse(true);
+        // A volume that its deployment no longer mounts must not attract it.
+        boolean isDropped =
+                nodes.signed(name).isPresent() && nodes.declared(name).isEmpty();
+        return isInSync && !isDropped ? Use.IN_SYNC : Use.OUT_OF_SYNC;
+    }
+
+    @Override
+    public String progress(String instance) {
+        return active.values().stream()
+                .filter(one -> one.name.instance().equals(instance))
+                .flatMap(one -> one.lagging().stream())
+                .collect(Collectors.joining("; "));
+    }
+
+    /// The record of a volume, as the primary spore has it now. This node's copy follows it at once.
+    public VolumeRecord record(String name) throws IOException {
+        VolumeRecord record = records.get(name);
+        follow(Map.of(name, record));
+        return record;
+    }
+
+    /// All records; those that this node read last if the primary spore does not answer at once.
+    public Map<String, VolumeRecord> records() {
+        try {
+            return records.all(Duration.ofSeconds(2)).records();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Using the last known records: {0}", e.getMessage());
+            return known;
+        }
+    }
+
+    /// An operator's change of a record. It stops the writer at its next contact with the primary spore.
+    public void replace(String name, VolumeRecord expected, VolumeRecord next) throws IOException {
+        if (!records.replace(name, expected, next).equals(next)) {
+            throw new IOException("The volume %s has changed meanwhile. Run the command again.".formatted(name));
+        }
+    }
+
+    /// How its deployment mounts it; empty unless as a replicated volume.
+    public Optional<Volume> declared(VolumeName name) {
+        return nodes.declared(name);
+    }
+
+    /// Whether a replica that should run mounts it.
+    public boolean isWanted(VolumeName name) {
+        return declared(name).isPresent()
+                && nodes.signed(name)
+                        .filter(one -> one.directive().count()
+                                > one.deployment().replication().ordinal().orElse(0))
+                        .isPresent();
+    }
+
+    public boolean has(String name) {
+        return store.has(name);
+    }
+
+    /// Makes a local volume of this node's copy as it is now.
+    public void snapshot(String name, String localName) throws IOException {
+        ActiveVolume volume = active.get(name);
+        if (volume != null) {
+            volume.sync();
+        }
+        store.snapshot(name, localName);
+    }
+}

@@ -1,0 +1,80 @@
+package network.mycelium.containers.provider.replicated;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.mycelium.component.state.StateCopy;
+import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Unpacked;
+import network.mycelium.containers.images.model.Platform;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/// Keeps the images unpacked that a failover to this node would need. Unpacking a large one takes longer than the
+/// rest of a failover.
+@Component(
+        service = {},
+        immediate = true)
+public final class StandbyImages {
+    private static final Logger LOG = System.getLogger(StandbyImages.class.getName());
+
+    private final Engine engine;
+    private final ReplicatedCopies copies;
+    private final ControlLoop loop = ControlLoop.every("standby-images", Duration.ofSeconds(10), this::reconcile);
+    /// By image; belongs to the loop.
+    private final Map<String, Unpacked> held = new HashMap<>();
+
+    @Activate
+    public StandbyImages(@Reference Engine engine, @Reference ReplicatedCopies copies) {
+        this.engine = engine;
+        this.copies = copies;
+    }
+
+    @Activate
+    void activate() {
+        loop.start();
+    }
+
+    private void reconcile() {
+        Set<String> wanted = copies.copies().stream()
+                .filter(copy ->
+                        copy.use() == StateCopy.Use.IN_SYNC && engine.problem().isEmpty())
+                .flatMap(copy -> VolumeName.parse(copy.name()).stream())
+                .filter(copies::isWanted)
+                .flatMap(name -> copies.nodes.signed(name).stream())
+                .flatMap(signed -> signed.deployment().images().stream())
+                .collect(Collectors.toSet());
+        List.copyOf(held.keySet()).stream()
+                .filter(image -> !wanted.contains(image))
+                .forEach(image -> held.remove(image).close());
+        for (String image : wanted) {
+            try {
+                if (!held.containsKey(image) && !loop.isClosed()) {
+                    var reference = network.mycelium.containers.images.model.Reference.parse(image);
+                    Image found = engine.images().find(reference, Platform.here());
+                    held.put(image, engine.images().unpack(found));
+                }
+            } catch (IOException e) {
+                LOG.log(Level.DEBUG, "{0} is not ready for a failover: {1}", image, e.getMessage());
+            }
+        }
+    }
+
+    @Deactivate
+    void deactivate() throws InterruptedException {
+        loop.cancel();
+        loop.join();
+        held.values().forEach(Unpacked::close);
+    }
+}

@@ -1,0 +1,271 @@
+package network.mycelium.containers.provider.volume;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mycelium.component.state.InstanceStates;
+import network.mycelium.component.state.InstanceStates.Located;
+import network.mycelium.component.state.StateCopy;
+import network.mycelium.component.state.StateCopy.Use;
+import network.mycelium.containers.core.Mirroring;
+import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.node.command.Access;
+import network.mycelium.node.command.CommandException;
+import network.mycelium.node.command.Confirmation;
+import network.mycelium.node.command.Sizes;
+
+/// What the commands of `volume` do with replicated volumes.
+record ReplicatedCommands(
+        ReplicatedCopies copies,
+        Volumes volumes,
+        VolumeArchives archives,
+        InstanceStates states,
+        NetworkIdentity identity,
+        PeerId self) {
+    /// No document can name a volume so.
+    private static final String SNAPSHOT = "~snapshot";
+    /// Snapshots of one volume have the same name in the store.
+    private static final Set<String> SNAPSHOTTING = ConcurrentHashMap.newKeySet();
+
+    /// A line of `volume list`.
+    record Row(Located located, String state, long used) {
+        StateCopy copy() {
+            return located.copy();
+        }
+
+        String node() {
+            return located.node();
+        }
+
+        boolean reachable() {
+            return located.reachable();
+        }
+    }
+
+    Stream<Located> located() {
+        return states.copies().stream().filter(one -> one.copy().kind().equals(ReplicatedCopies.KIND));
+    }
+
+    private Stream<Located> located(String name) {
+        return located().filter(one -> one.copy().name().equals(name));
+    }
+
+    boolean exists(String name) {
+        return VolumeName.parse(name).isPresent()
+                && (copies.has(name) || located(name).findAny().isPresent());
+    }
+
+    /// An unreachable node cannot report that its copy has fallen behind, so the records decide.
+    Stream<Row> rows() {
+        List<Located> all = located().toList();
+        Map<String, VolumeRecord> records = all.isEmpty() ? Map.of() : copies.records();
+        return all.stream().map(one -> {
+            VolumeRecord record = records.get(one.copy().name());
+            if (record == null) {
+                return new Row(one, "unknown", one.copy().bytes());
+            }
+            boolean isInSync =
+                    record.inSync().contains(one.peer()) && one.copy().use() != Use.RETAINED;
+            // Only the node that has it mounted knows how full it is.
+            long used = all.stream()
+                    .filter(other -> isInSync
+                            && other.copy().name().equals(one.copy().name())
+                            && other.peer().equals(record.writer()))
+                    .findFirst()
+                    .orElse(one)
+                    .copy()
+                    .bytes();
+            if (isInSync) {
+                return new Row(one, record.writer().equals(one.peer()) ? "current" : "in-sync", used);
+            }
+            return new Row(one, one.copy().use() == Use.RETAINED ? "rebuilding" : "stale", used);
+        });
+    }
+
+    private void requireOperator() {
+        if (identity.member(self).filter(one -> one.access() == Access.FULL).isEmpty()) {
+            throw new IllegalArgumentException("This changes a volume on all nodes. Run it on an operator's node.");
+        }
+    }
+
+    String force(VolumeName name, String node, boolean yes) throws IOException, CommandException {
+        requireOperator();
+        String text = name.toString();
+        Member member = identity.named(node);
+        String peer = member.peer().toString();
+        Mirroring mirroring = declared(name).mirroring().orElseThrow();
+        VolumeRecord record = copies.record(text);
+        Located chosen = Stream.concat(located(text), states.copies().stream())
+                .filter(one -> one.peer().equals(peer) && one.copy().name().equals(text))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "%s has no copy of %s. See `volume list`.".formatted(member.name(), name)));
+        boolean isReplicated = chosen.copy().kind().equals(ReplicatedCopies.KIND);
+        if (isReplicated && chosen.copy().use() == Use.RETAINED) {
+            throw new IllegalArgumentException(
+                    "The copy on %s is partly rebuilt, so its file system is damaged. Choose another node."
+                            .formatted(member.name()));
+        }
+        List<Located> usable = located(text)
+                .filter(one -> one.reachable()
+                        && one.copy().use() == Use.IN_SYNC
+                        && record.inSync().contains(one.peer()))
+                .toList();
+        if (!usable.isEmpty()) {
+            throw new IllegalArgumentException("%s is in sync on %s, which is reachable. Nothing has to be forced."
+                    .formatted(name, usable.getFirst().node()));
+        }
+        if (chosen.copy().capacity() > mirroring.bytes()) {
+            throw new IllegalArgumentException(
+                    "The copy on %s has %s. Deploy the volume with at least that sizeGiB first."
+                            .formatted(member.name(), Sizes.text(chosen.copy().capacity())));
+        }
+        String others = located(text)
+                .filter(one -> !one.peer().equals(peer))
+                .map(Located::node)
+                .collect(Collectors.joining(", "));
+        String plan = "continue from the copy on %s%s"
+                .formatted(
+                        member.name(),
+                        others.isEmpty()
+                                ? "."
+                                : ", without the writes that only %s had. Those copies are retained."
+                                        .formatted(others));
+        Confirmation.requireYes(yes, "%s would %s".formatted(name, plan));
+        copies.replace(text, record, record.force(peer, chosen.copy().capacity(), System.currentTimeMillis()));
+        return "%s will %s".formatted(name, plan);
+    }
+
+    String remove(VolumeName name, boolean yes) throws IOException, CommandException {
+        requireOperator();
+        if (copies.isWanted(name)) {
+            throw new IOException(
+                    "The volume %s is in use by a container. Scale its deployment to 0 first.".formatted(name));
+        }
+        String text = name.toString();
+        VolumeRecord record = copies.record(text);
+        Confirmation.requireYes(
+                yes,
+                "This would delete every copy: %s."
+                        .formatted(VolumeChoice.described(located(text).toList())));
+        copies.replace(text, record, record.remove(System.currentTimeMillis()));
+        return "Removed volume %s. Each node deletes its copy.".formatted(name);
+    }
+
+    private Volume declared(VolumeName name) {
+        return copies.declared(name)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "No deployment has the replicated volume %s. Deploy one first, if necessary with 0 replicas."
+                                .formatted(name)));
+    }
+
+    private interface SnapshotUse<T> {
+        T of(String stored, boolean encrypted) throws IOException;
+    }
+
+    private <T> T withSnapshot(VolumeName name, SnapshotUse<T> use) throws IOException {
+        String text = name.toString();
+        if (!copies.has(text)) {
+            throw new IllegalArgumentException(
+                    exists(text)
+                            ? "This node has no copy of %s. Run the command on a node that has one: %s."
+                                    .formatted(
+                                            name,
+                                            VolumeChoice.described(located(text).toList()))
+                            : "There is no replicated volume %s. See `volume list`.".formatted(name));
+        }
+        if (!SNAPSHOTTING.add(text)) {
+            throw new IOException("Another snapshot of %s is in progress.".formatted(name));
+        }
+        VolumeStore store = volumes.store();
+        String stored = name + SNAPSHOT;
+        try {
+            store.discard(stored);
+            copies.snapshot(text, stored);
+            return use.of(
+                    stored, store.describe().stream().anyMatch(one -> one.name().equals(stored) && one.encrypted()));
+        } finally {
+            try {
+                store.discard(stored);
+            } finally {
+                SNAPSHOTTING.remove(text);
+            }
+        }
+    }
+
+    void export(VolumeName name, Path file) throws IOException {
+        withSnapshot(name, (stored, encrypted) -> {
+            archives.export(name, stored, encrypted, file);
+            return file;
+        });
+    }
+
+    private ContentStore contents() throws IOException {
+        ContentStore contents = volumes.contents;
+        if (contents == null) {
+            throw new IOException("Snapshots require the component ipfs on this node. Run `component load ipfs`.");
+        }
+        return contents;
+    }
+
+    private static void refuseVmDisk(VolumeName name) {
+        if (name.source().startsWith(Volume.VM)) {
+            throw new IllegalArgumentException(
+                    "%s is the disk of a VM. Back it up with `volume export`, and deploy that file with --vm."
+                            .formatted(name));
+        }
+    }
+
+    String snapshot(VolumeName name) throws IOException {
+        refuseVmDisk(name);
+        ContentStore contents = contents();
+        return withSnapshot(name, (stored, encrypted) -> archives.save(name, stored, encrypted, contents))
+                .toString();
+    }
+
+    String restore(VolumeName name, String cid) throws IOException {
+        String path = "/ipfs/" + Cid.parse(cid);
+        ContentStore contents = contents();
+        return load(
+                name,
+                new VolumeArchives.Source(
+                        () -> contents.open(path), true, cid, "a snapshot of this volume that fits into it"));
+    }
+
+    /// The data becomes a local volume, which [#force] turns into the first copy.
+    String load(VolumeName name, VolumeArchives.Source source) throws IOException {
+        refuseVmDisk(name);
+        Volume volume = declared(name);
+        String text = name.toString();
+        if (copies.record(text).exists()
+                || copies.has(text)
+                || volumes.store().names().contains(text)) {
+            throw new IllegalArgumentException(
+                    "The volume %s exists. Delete it with `volume remove` first, or use another source."
+                            .formatted(name));
+        }
+        archives.load(
+                name,
+                volume.encrypted(),
+                Optional.empty(),
+                source,
+                volume.mirroring().orElseThrow().bytes(),
+                true);
+        return "Imported %s. `volume force %1$s %s` makes it the first copy."
+                .formatted(name, identity.member(self).map(Member::name).orElse(self.toString()));
+    }
+}

@@ -1,0 +1,182 @@
+package network.mycelium.containers.provider.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.containers.core.mirror.Copy;
+import network.mycelium.containers.core.mirror.Reply;
+import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.node.command.Access;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Who may write to a node's copy, and when the node drops it.
+class CopyAccessTest {
+    private static final String VOLUME = VolumeCluster.VOLUME;
+    private static final long BYTES = 2 << 20;
+
+    @TempDir
+    Path temp;
+
+    private VolumeCluster cluster;
+    private Node oak;
+    private Node birch;
+    private Node cedar;
+
+    @BeforeEach
+    void oak_is_the_writer_and_birch_a_member() throws Exception {
+        cluster = new VolumeCluster(temp, "\"sizeGiB\": 1", "oak", "birch", "cedar");
+        oak = cluster.nodes.get(0);
+        birch = cluster.nodes.get(1);
+        cedar = cluster.nodes.get(2);
+        oak.copies.replace(VOLUME, VolumeRecord.NONE, record(BYTES));
+    }
+
+    private VolumeRecord record(long bytes) {
+        String writer = oak.id.toString();
+        return new VolumeRecord(5, bytes, writer, List.of(writer, birch.id.toString()), List.of(writer), 0);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        cluster.close();
+    }
+
+    private static Request.Open open(String volume, long version, long bytes) {
+        return new Request.Open(volume, version, "", 1, bytes, Request.Completeness.UNCHANGED);
+    }
+
+    /// The reply to the last request. The others must each have one.
+    private static Reply ask(Node from, Node to, byte[]... messages) throws IOException {
+        try (Stream stream = from.host.open(to.id, MirrorCodec.PROTOCOL)) {
+            Reply reply = null;
+            for (byte[] message : messages) {
+                Delimited.write(stream, message);
+                do {
+                    reply = MirrorCodec.reply(Delimited.read(stream.input(), MirrorCodec.MAX_REPLY));
+                } while (reply instanceof Reply.Busy);
+            }
+            return reply;
+        }
+    }
+
+    private static Reply ask(Node from, Node to, Request request) throws IOException {
+        return ask(from, to, MirrorCodec.encode(request));
+    }
+
+    @Test
+    void only_the_recorded_writer_of_a_deployed_volume_gets_a_copy() throws IOException {
+        assertThat(ask(cedar, birch, open(VOLUME, 5, BYTES))).isInstanceOf(Reply.Failed.class);
+        assertThat(ask(oak, cedar, open(VOLUME, 5, BYTES))).isInstanceOf(Reply.Failed.class);
+        oak.copies.replace("other_data", VolumeRecord.NONE, record(BYTES));
+        for (Request bad : List.of(
+                open(VOLUME, 6, BYTES),
+                open(VOLUME, 5, 2 * BYTES),
+                open("../db_data", 5, BYTES),
+                open("other_data", 5, BYTES),
+                new Request.Flush(true))) {
+            assertThat(ask(oak, birch, bad)).isInstanceOf(Reply.Failed.class);
+        }
+        assertThat(ask(oak, birch, new byte[] {8, 99})).isInstanceOf(Reply.Failed.class);
+        oak.access = Access.LIMITED;
+        assertThatThrownBy(() -> ask(oak, birch, open(VOLUME, 5, BYTES))).isInstanceOf(IOException.class);
+        assertThat(birch.copies.store.names()).isEmpty();
+        assertThat(cedar.copies.store.names()).isEmpty();
+
+        oak.access = Access.STANDARD;
+        assertThat(ask(oak, birch, open(VOLUME, 5, BYTES))).isEqualTo(new Reply.Done());
+        assertThat(ask(oak, birch, open(VOLUME, 4, BYTES))).isEqualTo(new Reply.Rejected());
+        assertThat(ask(
+                        oak,
+                        birch,
+                        MirrorCodec.encode(new Request.Open(VOLUME, 5, "", 2, BYTES, Request.Completeness.UNCHANGED)),
+                        MirrorCodec.encode(
+                                new Request.Open(VOLUME, 5, "", 3, 1L << 40, Request.Completeness.UNCHANGED))))
+                .isInstanceOf(Reply.Failed.class);
+        assertThat(Files.size(birch.copies.store.image(VOLUME))).isEqualTo(BYTES);
+    }
+
+    private CopyStore.Lease complete() throws IOException {
+        CopyStore.Lease lease = birch.copies.store.receive(VOLUME, record(BYTES), birch.id.toString());
+        Copy.Session session = lease.copy.session();
+        session.apply(new Request.Open(VOLUME, 5, "oak", 1, BYTES, Request.Completeness.UNCHANGED));
+        session.apply(new Request.Write(0, new byte[] {1}, 7));
+        session.apply(new Request.Open(VOLUME, 5, "oak", 2, BYTES, Request.Completeness.COMPLETE));
+        return lease;
+    }
+
+    @Test
+    void a_copy_is_deleted_only_when_it_is_closed_no_member_and_another_is_reachable() throws IOException {
+        String writer = oak.id.toString();
+        var without = new VolumeRecord(6, BYTES, writer, List.of(writer), List.of(writer), 0);
+        try (var _ = complete()) {
+            birch.copies.follow(Map.of(VOLUME, without));
+        }
+        birch.copies.follow(Map.of(VOLUME, new VolumeRecord(4, BYTES, writer, List.of(writer), List.of(writer), 0)));
+        birch.copies.follow(Map.of(VOLUME, VolumeRecord.NONE));
+        oak.isUp = false;
+        birch.copies.follow(Map.of(VOLUME, without));
+        assertThat(birch.copies.has(VOLUME)).isTrue();
+
+        oak.isUp = true;
+        birch.copies.follow(Map.of(VOLUME, without));
+        assertThat(birch.copies.store.image(VOLUME).getParent()).doesNotExist();
+    }
+
+    @Test
+    void a_node_that_changed_its_key_keeps_its_place_in_a_record() throws IOException {
+        PeerId former = PeerId.ofPublicKey(new byte[] {8, 1, 18, 1, 9});
+        String old = former.toString();
+        oak.copies.replace(VOLUME, record(BYTES), new VolumeRecord(6, BYTES, old, List.of(old), List.of(old), 0));
+        birch.formerKeys = List.of(former);
+        assertThat(oak.copies.record(VOLUME).inSync()).containsExactly(birch.id.toString());
+    }
+
+    @Test
+    void stamps_are_on_disk_only_while_the_copy_is_closed_and_one_store_has_it_at_a_time() throws IOException {
+        Path stamps = birch.copies.store.image(VOLUME).resolveSibling("stamps");
+        long[] before;
+        try (CopyStore.Lease lease = complete()) {
+            var second = new CopyStore(stamps.getParent().getParent(), birch.local);
+            assertThatThrownBy(() -> second.open(VOLUME)).hasMessageContaining("still in use");
+            before = lease.copy.close();
+        }
+        try (CopyStore.Lease lease = birch.copies.store.open(VOLUME)) {
+            assertThat(stamps).doesNotExist();
+            assertThat(lease.copy.close()).isEqualTo(before);
+        }
+        Files.delete(stamps);
+        try (CopyStore.Lease lease = birch.copies.store.open(VOLUME)) {
+            assertThat(lease.copy.close())
+                    .doesNotContain(before[0])
+                    .doesNotHaveDuplicates()
+                    .endsWith(0);
+        }
+    }
+
+    @Test
+    void a_damaged_state_file_makes_the_copy_unusable_and_is_reported() throws IOException {
+        complete().close();
+        Files.writeString(birch.copies.store.image(VOLUME).resolveSibling("state"), "5 2 compl");
+        assertThat(ask(oak, birch, open(VOLUME, 5, BYTES))).isInstanceOf(Reply.Failed.class);
+        assertThat(birch.copies.copies()).isEmpty();
+        assertThat(new ReplicatedHealth(birch.copies)
+                        .look()
+                        .problems()
+                        .getFirst()
+                        .problem())
+                .contains("is damaged");
+    }
+}

@@ -1,0 +1,200 @@
+package network.mycelium.containers.provider.replicated;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.fence.Fence;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.Sealed;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.driver.WaitingException;
+import network.mycelium.containers.provider.volume.VolumeKeys;
+import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.Fakes;
+import network.mycelium.node.command.Access;
+import network.mycelium.simulation.host.MemoryHost;
+import network.mycelium.simulation.host.MemoryNetwork;
+import network.mycelium.spores.Coordination;
+import network.mycelium.spores.KeyValue;
+import org.awaitility.Awaitility;
+
+/// Nodes with real copies and mounts, on a network and a primary spore in memory. Mounting requires root.
+final class VolumeCluster implements AutoCloseable {
+    static final String VOLUME = "db_data";
+
+    final class Node {
+        final String name;
+        final PeerId id;
+        final MemoryHost host;
+        final VolumeStore local;
+        final ReplicatedCopies copies;
+        final CopyStreams streams;
+        final ReplicatedVolumes volumes;
+        final Path runtime;
+        volatile boolean isUp = true;
+        volatile List<PeerId> formerKeys = List.of();
+        volatile boolean holdsFence;
+        volatile Access access = Access.STANDARD;
+
+        Node(String name, Path home) throws IOException {
+            this.name = name;
+            byte[] key = new byte[38];
+            System.arraycopy(new byte[] {0, 36, 8, 1, 18, 32, (byte) (nodes.size() + 1)}, 0, key, 0, 7);
+            id = PeerId.parse(key);
+            host = network.host(id);
+            local = new VolumeStore(home.resolve("volumes"), 0);
+            runtime = home.resolve("run");
+            copies = new ReplicatedCopies(
+                    home, local, () -> isUp ? spore : null, new StorageNodes(director, identity, id.toString()));
+            streams = new CopyStreams(copies, identity);
+            host.handle(MirrorCodec.PROTOCOL, streams);
+            volumes = new ReplicatedVolumes(
+                    copies,
+                    runtime,
+                    List::of,
+                    host,
+                    sealed,
+                    () -> 1L << 30,
+                    () -> Duration.ofMinutes(10),
+                    (_, _, _) -> {});
+        }
+
+        /// One attempt, as the reconciler makes it.
+        AttachedVolumes tryAttach() throws Exception {
+            nodes.forEach(node -> node.holdsFence = node == this);
+            return volumes.attach(
+                    document.deployment(),
+                    Fakes.of(Fence.class, Map.of("left", _ -> Duration.ofSeconds(holdsFence ? 10 : 0))));
+        }
+
+        AttachedVolumes attach() {
+            return Awaitility.await()
+                    .atMost(Duration.ofSeconds(90))
+                    .pollInSameThread()
+                    .ignoreException(WaitingException.class)
+                    .until(this::tryAttach, Objects::nonNull);
+        }
+
+        MirroredDevice device() {
+            return copies.active.get(VOLUME).device;
+        }
+
+        void connect(boolean connected) {
+            isUp = connected;
+            network.side(id, connected ? 0 : 1 + nodes.indexOf(this));
+        }
+
+        private Member member() {
+            return new Member(id, name, access, List.of(), Map.of(), id, Instant.EPOCH, Instant.MAX, false, formerKeys);
+        }
+    }
+
+    final List<Node> nodes = new CopyOnWriteArrayList<>();
+    final Sealed sealed = new Sealed();
+    private final MemoryNetwork network = new MemoryNetwork(
+            1, new MemoryNetwork.Conditions(Duration.ZERO, Duration.ZERO, 0, 4_000_000_000L, Duration.ofSeconds(2)));
+    private final Map<String, KeyValue> keys = new HashMap<>();
+    private volatile Document document;
+    private long revision;
+
+    private final Coordination spore = Fakes.of(
+            Coordination.class,
+            Map.of("get", given -> get((String) given.getFirst()), "compareAndSet", this::compareAndSet));
+    private final NetworkIdentity identity = Fakes.of(
+            NetworkIdentity.class,
+            Map.of(
+                    "member",
+                    given -> nodes.stream()
+                            .map(Node::member)
+                            .filter(one -> one.keys().anyMatch(given.getFirst()::equals))
+                            .findFirst()));
+    private final Director director = Fakes.of(
+            Director.class,
+            Map.of(
+                    "directives", _ -> List.of(directive()),
+                    "nodes",
+                            _ -> nodes.stream()
+                                    .map(node -> new NodeReport(
+                                            node.id.toString(),
+                                            node.name,
+                                            node.isUp,
+                                            Optional.empty(),
+                                            Set.of(),
+                                            List.of()))
+                                    .toList()));
+
+    /// @param fields of the volume, beside its kind, source and target
+    VolumeCluster(Path temp, String fields, String... names) throws Exception {
+        deploy(fields);
+        for (String name : names) {
+            nodes.add(new Node(name, temp.resolve(name)));
+        }
+        for (Node node : nodes) {
+            for (Node other : nodes.subList(0, nodes.indexOf(node))) {
+                node.host.connect(other.id, other.host.addresses());
+            }
+        }
+    }
+
+    void deploy(String fields) throws Exception {
+        document = Document.parse("""
+                {"name": "db", "image": "a", "volumes": [{"kind": "replicated", "source": "data", "target": "/data", %s}]}""".formatted(fields));
+        VolumeKeys.prepare(document.deployment(), sealed);
+    }
+
+    private Directive directive() {
+        return new Directive(
+                        "containers", "", Directive.Selector.EVERY, 1, 0, Optional.empty(), Instant.MAX, 0, List.of())
+                .set(Directed.settings(document))
+                .of("db", Directive.Needs.NONE, Directive.Spread.NODES, List.of());
+    }
+
+    private synchronized Optional<KeyValue> get(String key) {
+        return Optional.ofNullable(keys.get(key));
+    }
+
+    private synchronized boolean compareAndSet(List<Object> given) {
+        String key = (String) given.getFirst();
+        boolean holds = get(key).map(KeyValue::modified).orElse(0L).equals(given.get(1));
+        if (holds) {
+            revision++;
+            keys.put(key, new KeyValue(key, (byte[]) given.get(2), revision, revision, 0));
+        }
+        return holds;
+    }
+
+    synchronized void loseRecords() {
+        keys.clear();
+    }
+
+    VolumeRecord record() {
+        return VolumeRecord.parse(
+                get("containers/replicated/" + VOLUME).orElseThrow().text());
+    }
+
+    @Override
+    public void close() throws Exception {
+        for (Node node : nodes) {
+            node.volumes.deactivate();
+        }
+        for (Node node : nodes) {
+            node.streams.deactivate();
+        }
+        network.close();
+    }
+}

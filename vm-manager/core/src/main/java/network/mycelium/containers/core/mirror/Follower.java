@@ -1,0 +1,141 @@
+package network.mycelium.containers.core.mirror;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import network.mycelium.support.rate.Backoff;
+
+/// The writer's connection to one other copy. Times are in milliseconds.
+final class Follower {
+    /// The steps of a connection, in their order.
+    enum Phase {
+        DOWN,
+        OPENING,
+        /// From here on it gets all writes.
+        REBUILDING,
+        /// It syncs what the rebuild wrote, while no flush waits for it yet.
+        SETTLING,
+        /// From here on it gets all flushes, and they wait for it.
+        JOINING,
+        CURRENT
+    }
+
+    /// A request that awaits its reply.
+    ///
+    /// @param flush the writer's last flush that it covers; 0 if it does not sync
+    /// @param written the value of [Follower#written] when it was sent
+    /// @param ends whether its reply ends the present phase
+    record Pending(Request request, long flush, long written, boolean ends) {}
+
+    /// A copy is asked for its progress after this many bytes, and writes wait when it is a window behind.
+    private static final int MARK = 512 << 10;
+
+    private static final int WINDOW = 4 << 20;
+    /// What a request costs beside its data.
+    private static final int OVERHEAD = 256;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(4));
+
+    final String peer;
+    private final VolumeWriter.Ports ports;
+    private final Deque<Pending> pending = new ArrayDeque<>();
+    private long written;
+    private long marked;
+    private long confirmed;
+    private int failures;
+
+    Phase phase = Phase.DOWN;
+    long connection;
+    /// Null unless it is being rebuilt.
+    Rebuild rebuild;
+    /// The writer's last flush that is durable on this copy, with all writes before it.
+    long flushed;
+    /// When it last replied, or began to owe a reply.
+    long heard;
+    /// When it was last current.
+    long behindSince;
+    long retryAt;
+    /// Whether this writer chose it, and it has not responded yet.
+    boolean untried;
+    String problem = "";
+
+    Follower(String peer, VolumeWriter.Ports ports, long now) {
+        this.peer = peer;
+        this.ports = ports;
+        this.behindSince = now;
+        this.retryAt = now;
+    }
+
+    boolean hasReached(Phase least) {
+        return phase.compareTo(least) >= 0;
+    }
+
+    void ask(Request request, long flush, boolean ends, long now) {
+        if (pending.isEmpty()) {
+            heard = now;
+        }
+        marked = written;
+        pending.add(new Pending(request, flush, written, ends));
+        ports.send(peer, connection, request);
+    }
+
+    void write(Request request, int bytes, long now) {
+        ports.send(peer, connection, request);
+        written += bytes + OVERHEAD;
+        if (written - marked >= MARK) {
+            ask(new Request.Flush(false), 0, false, now);
+        }
+    }
+
+    /// @return null if no request awaits a reply
+    Pending answered() {
+        Pending oldest = pending.poll();
+        if (oldest != null) {
+            confirmed = oldest.written();
+        }
+        return oldest;
+    }
+
+    /// Whether a reply fits its request. A rebuild takes note of it.
+    boolean accepts(Request request, Reply reply) {
+        return request instanceof Request.Open || request instanceof Request.Flush
+                ? reply instanceof Reply.Done
+                : rebuild.answered(request, reply);
+    }
+
+    VolumeWriter.Member status(VolumeRecord record) {
+        boolean isCurrent = phase == Phase.CURRENT && record.inSync().contains(peer);
+        return new VolumeWriter.Member(
+                peer, isCurrent, hasReached(Phase.REBUILDING), rebuild == null ? 0 : rebuild.bytesLeft(), problem);
+    }
+
+    boolean owesReply() {
+        return !pending.isEmpty();
+    }
+
+    boolean isCongested() {
+        return written - confirmed >= WINDOW;
+    }
+
+    void becomeCurrent() {
+        phase = Phase.CURRENT;
+        failures = 0;
+        problem = "";
+    }
+
+    void disconnect(String why, long now) {
+        if (phase != Phase.DOWN) {
+            ports.disconnect(connection);
+        }
+        if (phase == Phase.CURRENT) {
+            behindSince = owesReply() ? heard : now;
+        }
+        phase = Phase.DOWN;
+        problem = why;
+        rebuild = null;
+        pending.clear();
+        marked = written;
+        confirmed = written;
+        retryAt = now + BACKOFF.delay(failures).toMillis();
+        failures = Math.min(failures + 1, 8);
+    }
+}
