@@ -139,7 +139,7 @@ public final class VolumeCommands implements CommandGroup {
                                 .argument("CID", "The snapshot")
                                 .example("db_data bafybeigdyrzt5sfp7udm7hu76uh7y26nf3efuylqabf3oclgtqy55fbzdi")
                                 .runs(a -> restore(name(a.text("VOLUME")), a.text("CID"))),
-                        Command.named("force", "Continue a replicated volume from a copy that is not in sync")
+                        Command.named("force", "Run a replicated volume from a copy that is not in sync")
                                 .argument("VOLUME", VOLUME_HELP)
                                 .argument("NODE", "The node that has the copy")
                                 .option(YES, YES_HELP)
