@@ -110,16 +110,17 @@ class ReplicatedVolumesTest {
                         dd if=%1$s of=file bs=512k count=16 skip=$((i * 16)) seek=$((i * 16)) oflag=direct conv=notrunc &
                         dd if=file of=/dev/null bs=64k count=64 skip=$((i * 100)) iflag=direct &
                     done; wait""".formatted(source));
-            // A loop device zeroes by punching a hole. ext4 leaves the first 1,024 bytes alone.
+            // A loop device zeroes by punching a hole. ext4 does not use the last block.
             in(attached, """
-                    device=$(losetup -nO BACK-FILE $(findmnt -no SOURCE -T .))
-                    head -c 1024 /dev/urandom | dd of=$device bs=1024 iflag=fullblock conv=notrunc
-                    fallocate --punch-hole --offset 512 --length 512 $device; fstrim ..""");
+                    fstrim ..; device=$(losetup -nO BACK-FILE $(findmnt -no SOURCE -T .))
+                    head -c 1024 /dev/urandom | dd of=$device bs=1024 seek=1048575 iflag=fullblock conv=notrunc
+                    fallocate --punch-hole --offset 1073741312 --length 512 $device""");
         }
         try (AttachedVolumes attached = cedar.attach()) {
             in(attached, "cmp file " + temp.resolve("source"));
         }
         try (InputStream image = Files.newInputStream(birch.copies.store.image(VOLUME))) {
+            image.skipNBytes((1 << 30) - 1024);
             assertThat(image.readNBytes(512)).isNotEqualTo(new byte[512]);
             assertThat(image.readNBytes(512)).isEqualTo(new byte[512]);
         }
