@@ -78,7 +78,7 @@
     <module>bundles/shell/provider</module>
     <module>bundles/shell/ssh</module>
     <module>bundles/remote</module>
-    <module>bundles/http-api</module>
+    <module>bundles/https/api</module>
     <module>bundles/http</module>
     <module>bundles/dashboard</module>
     <module>bundles/trust/api</module>

@@ -11,7 +11,7 @@
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>http.api</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>https.api</artifactId><version>${project.version}</version></dependency>
     <!-- Embedded: of libp2p's core what writes certificates. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>

@@ -74,7 +74,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>jobs</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>wasm</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>http.api</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>https.api</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>kubernetes</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>telemetry</artifactId><version>${project.version}</version><scope>provided</scope></dependency>

@@ -10,7 +10,7 @@
   <description>Serves a subset of the Kubernetes API to kubectl and Helm. A component.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>http.api</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>https.api</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>

@@ -278,10 +278,10 @@ class ArchitectureIT {
 
     /// `scripts/sdk` finds the apis by this name.
     @Test
-    void every_api_is_in_a_directory_whose_name_ends_with_api() {
+    void every_api_is_in_a_directory_named_api() {
         assertThat(MODULES.stream().filter(BuiltModule::isApi))
                 .isNotEmpty()
-                .allSatisfy(api -> assertThat(api.path()).matches(".*[/-]api"));
+                .allSatisfy(api -> assertThat(api.path()).endsWith("/api"));
     }
 
     @Test

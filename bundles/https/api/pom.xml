@@ -3,10 +3,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>network.mycelium</groupId><artifactId>mycelium</artifactId><version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>http.api</artifactId>
-  <name>Mycelium :: HTTP :: api</name>
+  <artifactId>https.api</artifactId>
+  <name>Mycelium :: HTTPS :: api</name>
   <description>HTTPS listeners and tokens for components that serve the API of another product.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
