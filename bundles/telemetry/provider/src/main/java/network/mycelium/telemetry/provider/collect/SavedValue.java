@@ -3,6 +3,7 @@ package network.mycelium.telemetry.provider.collect;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.function.Function;
+import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
@@ -16,6 +17,8 @@ public final class SavedValue {
     private final String name;
     private final Log.Options options;
     private volatile String problem = "";
+    /// The disk failed during the read, so a value that the caller has not seen may be intact.
+    private boolean unread;
 
     public SavedValue(Stores stores, String name, boolean inBackups) {
         this.stores = stores;
@@ -27,13 +30,18 @@ public final class SavedValue {
     ///
     /// @param decoder throws an `IllegalArgumentException` for invalid bytes
     public synchronized <T> Optional<T> read(Function<byte[], T> decoder) {
+        unread = false;
         try {
             Log log = stores.log(name, options);
             log.damage().forEach(damage -> failed(damage.what()));
             return log.first() == log.next()
                     ? Optional.empty()
                     : Optional.of(decoder.apply(log.read(log.next() - 1, 1).getFirst()));
-        } catch (StorageException | IllegalArgumentException e) {
+        } catch (DamagedException | IllegalArgumentException e) {
+            failed(e.getMessage());
+            return Optional.empty();
+        } catch (StorageException e) {
+            unread = true;
             failed(e.getMessage());
             return Optional.empty();
         } finally {
@@ -46,8 +54,13 @@ public final class SavedValue {
         LOG.log(Level.WARNING, problem);
     }
 
-    /// @throws StorageException if the disk is full or has failed; the earlier value then stays
+    /// @throws StorageException if the disk is full or has failed; the earlier value then stays. A value that is in
+    ///     backups is also kept if the disk failed when it was read
     public synchronized void write(byte[] value) {
+        if (unread && options.inBackups()) {
+            throw new StorageException(
+                    "Nothing was changed, because %s. Check the disk, then restart the node.".formatted(problem), null);
+        }
         try {
             Log log = stores.log(name, options);
             if (!log.damage().isEmpty()) {

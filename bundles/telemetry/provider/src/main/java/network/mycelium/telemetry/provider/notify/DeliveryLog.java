@@ -111,12 +111,15 @@ final class DeliveryLog implements AutoCloseable {
                 .mapToLong(DeliveryRecord::getSerializedSize)
                 .sum();
         try {
-            if (damaged || !problem.isEmpty()) {
-                // Changes are missing, so the old records are wrong.
+            if (!problem.isEmpty()) {
+                // A log refuses appends after a failure of the disk, until it is opened again.
+                stores.close(NAME);
+            }
+            if (damaged) {
                 stores.remove(NAME);
-                rewrite();
                 damaged = false;
-            } else if (live.isEmpty() || written > 2 * size + SLACK) {
+                rewrite();
+            } else if (!problem.isEmpty() || live.isEmpty() || written > 2 * size + SLACK) {
                 rewrite();
             } else {
                 append(change);
@@ -127,8 +130,10 @@ final class DeliveryLog implements AutoCloseable {
         }
     }
 
+    /// Drops the old records last, so that a failure leaves them.
     private void rewrite() {
         Log log = stores.log(NAME, OPTIONS);
+        damaged = !log.damage().isEmpty();
         long start = log.next();
         written = 0;
         live.values().forEach(this::append);

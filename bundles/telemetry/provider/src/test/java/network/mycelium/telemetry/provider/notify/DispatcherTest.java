@@ -178,6 +178,20 @@ class DispatcherTest {
     }
 
     @Test
+    void what_was_queued_before_the_disk_filled_survives_a_crash() throws Exception {
+        ops.status = _ -> 500;
+        var _ = node.send("ops", "disk", "-elm");
+        node.diskFull = true;
+        var _ = node.send("ops", "heat", "elm");
+        node.runFor(ofMinutes(6));
+        node.diskFull = false;
+        node.crash(ofSeconds(1));
+        ops.status = _ -> 200;
+        node.settle();
+        assertThat(ops.summaries()).containsExactly("disk: elm resolved");
+    }
+
+    @Test
     void a_damaged_record_loses_no_other() throws Exception {
         Stream.of("first", "second", "third")
                 .forEach(group -> assertThat(node.send("ops", group, "elm")).isNotDone());
