@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,7 +42,9 @@ class ArchiveIT {
                 .ok();
         files = files(dist, "");
         for (String file : files) {
-            bytes += Files.size(dist.resolve(file));
+            // The runtime's modules link to one copy of their licence.
+            bytes += Files.readAttributes(dist.resolve(file), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                    .size();
         }
     }
 
