@@ -90,6 +90,12 @@ class OneNodeReplicasIT {
         awaitServing("web", "web-1", "web-2", "web-3");
         assertThat(exec("web/3", "ls /tmp/before")).isEqualTo("/tmp/before");
 
+        // A restarted node finds out only with its first placement that the rollout is over.
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(rows(network.nodes.getFirst(), "network", "directives"))
+                        .filteredOn(row -> row.getString("component").equals("containers/web"))
+                        .extracting(row -> row.getString("not followed"))
+                        .containsExactly(""));
         network.container("scale", "web", "2").ok();
         awaitServing("web", "web-1", "web-2");
         network.undeploy("web");
