@@ -2,20 +2,18 @@ package network.mycelium.kubernetes.core.object;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 
@@ -53,13 +51,13 @@ public final class JsonObject extends AbstractMap<String, Object> {
 
     /// An object of alternating names and values. Null values are left out.
     public static JsonObject object(Object... namesAndValues) {
-        Map<String, Object> map = new HashMap<>();
+        JsonObject result = EMPTY;
         for (int i = 0; i < namesAndValues.length; i += 2) {
             if (namesAndValues[i + 1] != null) {
-                map.put((String) namesAndValues[i], namesAndValues[i + 1]);
+                result = result.with((String) namesAndValues[i], namesAndValues[i + 1]);
             }
         }
-        return from(map);
+        return result;
     }
 
     /// @throws IllegalArgumentException if the text is not one JSON object
@@ -72,9 +70,13 @@ public final class JsonObject extends AbstractMap<String, Object> {
 
     /// Any JSON value in its immutable form. An `Instant` becomes a timestamp in whole seconds.
     public static Object freeze(Object value) {
+        // A switch over types is slow until the optimizing compiler has seen it.
+        if (value instanceof String || value instanceof JsonObject) {
+            return value;
+        }
         return switch (value) {
             case null -> null;
-            case String _, Long _, Boolean _, Double _ -> value;
+            case Long _, Boolean _, Double _ -> value;
             case Integer number -> number.longValue();
             case Instant time -> time.truncatedTo(ChronoUnit.SECONDS).toString();
             case Map<?, ?> map -> from(map);
@@ -97,6 +99,13 @@ public final class JsonObject extends AbstractMap<String, Object> {
     @Override
     public int size() {
         return names.length;
+    }
+
+    @Override
+    public void forEach(BiConsumer<? super String, ? super Object> action) {
+        for (int i = 0; i < names.length; i++) {
+            action.accept(names[i], values[i]);
+        }
     }
 
     @Override
@@ -233,15 +242,48 @@ public final class JsonObject extends AbstractMap<String, Object> {
     /// Compact JSON. Equal objects have equal text.
     @Override
     public String toString() {
-        return Json.write(this);
+        var text = new StringBuilder();
+        appendTo(text);
+        return text.toString();
     }
 
+    /// Appends what [Json] writes. Most of a response is plain strings, which this copies whole.
     public void appendTo(StringBuilder text) {
-        try {
-            Json.write(text, this);
-        } catch (IOException e) {
-            throw new UncheckedIOException("A StringBuilder does not fail", e);
+        text.append('{');
+        for (int i = 0; i < names.length; i++) {
+            if (i > 0) {
+                text.append(',');
+            }
+            append(text, names[i]);
+            append(text.append(':'), values[i]);
         }
+        text.append('}');
+    }
+
+    private static void append(StringBuilder text, Object value) {
+        if (value instanceof String string && isPlain(string)) {
+            text.append('"').append(string).append('"');
+        } else if (value instanceof JsonObject object) {
+            object.appendTo(text);
+        } else if (value instanceof List<?> items) {
+            text.append('[');
+            for (int i = 0; i < items.size(); i++) {
+                append(i > 0 ? text.append(',') : text, items.get(i));
+            }
+            text.append(']');
+        } else {
+            text.append(value instanceof String ? Json.write(value) : value);
+        }
+    }
+
+    private static boolean isPlain(String string) {
+        for (int i = 0; i < string.length(); i++) {
+            char c = string.charAt(i);
+            if (c < ' ' || c == '"' || c == '\\' || c >= Character.MIN_SURROGATE) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public byte[] toBytes() {

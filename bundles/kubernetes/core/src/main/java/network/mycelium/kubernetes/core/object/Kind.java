@@ -3,8 +3,10 @@ package network.mycelium.kubernetes.core.object;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The kinds that the API serves. All others are absent from discovery.
 public enum Kind {
@@ -48,6 +50,11 @@ public enum Kind {
         STORED
     }
 
+    private static final Map<String, Kind> BY_NAME =
+            Arrays.stream(values()).collect(Collectors.toMap(Kind::kindName, kind -> kind));
+    private static final Map<String, Kind> BY_PLURAL =
+            Arrays.stream(values()).collect(Collectors.toMap(Kind::plural, kind -> kind));
+
     private final String apiVersion;
     private final String kindName;
     private final String plural;
@@ -65,9 +72,7 @@ public enum Kind {
     }
 
     public static Optional<Kind> named(String apiVersion, String kindName) {
-        return Arrays.stream(values())
-                .filter(kind -> kind.kindName.equals(kindName) && kind.apiVersion.equals(apiVersion))
-                .findFirst();
+        return Optional.ofNullable(BY_NAME.get(kindName)).filter(kind -> kind.apiVersion.equals(apiVersion));
     }
 
     /// The kind that an object or an owner reference states.
@@ -77,9 +82,7 @@ public enum Kind {
 
     /// No two kinds have the same plural.
     public static Optional<Kind> withPlural(String plural) {
-        return Arrays.stream(values())
-                .filter(kind -> kind.plural.equals(plural))
-                .findFirst();
+        return Optional.ofNullable(BY_PLURAL.get(plural));
     }
 
     /// Such as `apps/v1`.

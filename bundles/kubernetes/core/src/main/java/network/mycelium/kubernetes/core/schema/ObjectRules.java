@@ -8,6 +8,7 @@ import network.mycelium.kubernetes.core.object.FieldError;
 import network.mycelium.kubernetes.core.object.FieldValidation;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
+import network.mycelium.kubernetes.core.object.Metadata;
 import network.mycelium.kubernetes.core.schema.type.Defaults;
 import network.mycelium.kubernetes.core.schema.type.Normalizer;
 import network.mycelium.kubernetes.core.schema.type.Schemas;
@@ -52,10 +53,11 @@ public final class ObjectRules {
     /// @param stored empty for a creation
     /// @return at most 100 errors
     public static List<FieldError> validate(Kind kind, JsonObject object, Optional<JsonObject> stored) {
-        // A controller may have stored it without its defaults.
+        // A controller may have stored it without its defaults. No rule compares the managed fields.
         return Validator.validate(
                 kind,
                 object,
-                stored.map(old -> withDefaults(kind, normalize(kind, old, FieldValidation.IGNORE, _ -> {}))));
+                stored.map(old -> Metadata.with(old, "managedFields", null))
+                        .map(old -> withDefaults(kind, normalize(kind, old, FieldValidation.IGNORE, _ -> {}))));
     }
 }

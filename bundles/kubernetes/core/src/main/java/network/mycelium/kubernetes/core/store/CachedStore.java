@@ -33,6 +33,11 @@ public abstract class CachedStore implements ObjectStore {
     }
 
     @Override
+    public final long stamp(Kind kind, String namespace) {
+        return cache.stamp(kind, namespace);
+    }
+
+    @Override
     public final long revision() {
         return cache.revision();
     }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,6 +38,10 @@ public final class ObjectCache implements ObjectView {
     private final Set<ObjectKey> deleted = ConcurrentHashMap.newKeySet();
     private final Deque<Recorded> history = new ArrayDeque<>();
     private final List<Consumer<ObjectChange>> listeners = new CopyOnWriteArrayList<>();
+    /// By kind and namespace, for those that have objects.
+    private final Map<Kind, Map<String, Long>> stamps = new EnumMap<>(Kind.class);
+
+    private long lastStamp;
     private long historyBytes;
     /// The history has every change after this revision.
     private long historyStart;
@@ -52,6 +57,7 @@ public final class ObjectCache implements ObjectView {
     public ObjectCache() {
         for (Kind kind : Kind.values()) {
             objects.put(kind, new TreeMap<>());
+            stamps.put(kind, new HashMap<>());
         }
     }
 
@@ -125,6 +131,24 @@ public final class ObjectCache implements ObjectView {
     }
 
     @Override
+    public long stamp(Kind kind, String namespace) {
+        return locked(() -> stamps.get(kind).getOrDefault(namespace, 0L));
+    }
+
+    /// @param object null to remove it
+    /// @return what it replaces
+    private Optional<JsonObject> replace(ObjectKey key, JsonObject object) {
+        Map<String, JsonObject> ofKind = objects.get(key.kind());
+        JsonObject before = object == null ? ofKind.remove(key.position()) : ofKind.put(key.position(), object);
+        if (object == null && within(key.kind(), key.namespace()).isEmpty()) {
+            stamps.get(key.kind()).remove(key.namespace());
+        } else {
+            stamps.get(key.kind()).put(key.namespace(), ++lastStamp);
+        }
+        return Optional.ofNullable(before);
+    }
+
+    @Override
     public long revision() {
         return revision;
     }
@@ -166,8 +190,7 @@ public final class ObjectCache implements ObjectView {
     public void apply(long at, ObjectKey key, Optional<JsonObject> content, int bytes) {
         Optional<JsonObject> after = content.map(object -> Metadata.with(object, "resourceVersion", Long.toString(at)));
         ObjectChange change = locked(() -> {
-            var before = Optional.ofNullable(objects.get(key.kind()).get(key.position()));
-            objects.get(key.kind()).compute(key.position(), (_, _) -> after.orElse(null));
+            Optional<JsonObject> before = replace(key, after.orElse(null));
             if (after.isPresent()) {
                 deleted.remove(key);
             } else {
@@ -196,8 +219,10 @@ public final class ObjectCache implements ObjectView {
     /// Notes that no object changed up to a revision.
     public void advance(long to) {
         locked(() -> {
-            revision = Math.max(revision, to);
-            advanced.signalAll();
+            if (to > revision) {
+                revision = to;
+                advanced.signalAll();
+            }
             return null;
         });
     }
@@ -205,8 +230,7 @@ public final class ObjectCache implements ObjectView {
     /// Forgets an object or its deletion, without evidence that it was deleted.
     public void forget(ObjectKey key) {
         deleted.remove(key);
-        Optional<JsonObject> before =
-                locked(() -> Optional.ofNullable(objects.get(key.kind()).remove(key.position())));
+        Optional<JsonObject> before = locked(() -> replace(key, null));
         if (before.isPresent()) {
             listeners.forEach(listener -> listener.accept(new ObjectChange(revision, key, before, Optional.empty())));
         }

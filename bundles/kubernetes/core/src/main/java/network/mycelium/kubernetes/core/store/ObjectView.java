@@ -19,6 +19,9 @@ public interface ObjectView {
     /// that is absent without this evidence may have been lost, so its workload has to keep running.
     boolean wasDeleted(ObjectKey key);
 
+    /// A number that differs whenever the objects of a kind in one namespace do. It is cheaper than listing them.
+    long stamp(Kind kind, String namespace);
+
     /// The version of the last change.
     long revision();
 }

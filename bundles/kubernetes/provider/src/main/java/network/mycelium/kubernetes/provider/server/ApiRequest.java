@@ -16,6 +16,7 @@ import network.mycelium.kubernetes.core.object.StatusException;
 final class ApiRequest {
     static final String JSON = "application/json";
     private static final int MAX_BODY = 3 << 20;
+    private static final int USUAL_BODY = 1024;
     /// The response headers have to fit in 8 KiB.
     private static final int MAX_WARNING_CHARACTERS = 4096;
     private static final int MAX_WARNING = 512;
@@ -96,7 +97,9 @@ final class ApiRequest {
     }
 
     void send(int code, JsonObject body) throws IOException {
-        send(code, JSON, (body + "\n").getBytes(UTF_8));
+        var text = new StringBuilder(USUAL_BODY);
+        body.appendTo(text);
+        send(code, JSON, text.append('\n').toString().getBytes(UTF_8));
     }
 
     void send(int code, String contentType, byte[] body) throws IOException {

@@ -28,6 +28,8 @@ final class AcceptedObjects {
     /// that never saw the key, so that the record of a deletion is not needed for ever.
     static final long REPLAY_WINDOW = 10_000;
 
+    static final long RELOADING = -1;
+
     private static final Logger LOG = System.getLogger(AcceptedObjects.class.getName());
     private static final int LOGGED_REJECTIONS = 20;
 
@@ -41,6 +43,9 @@ final class AcceptedObjects {
     private final Map<ObjectKey, ObjectRecord> locked = new HashMap<>();
     /// This node's writes in progress, which need no verification.
     private final Map<ObjectKey, OwnWrite> ownWrites = new ConcurrentHashMap<>();
+    /// Every change up to this revision has been judged; [#RELOADING] while that is unknown.
+    private long followed = RELOADING;
+
     private long bytes;
     private long rejections;
 
@@ -93,6 +98,23 @@ final class AcceptedObjects {
 
     void forgetExpected(ObjectKey key, OwnWrite write) {
         ownWrites.remove(key, write);
+    }
+
+    synchronized long followed() {
+        return followed;
+    }
+
+    synchronized void followed(long revision) {
+        followed = revision;
+    }
+
+    /// Judges this node's committed write ahead of the watch, if no other change can lie before it.
+    synchronized void committed(ObjectKey key, KeyValue value) {
+        if (followed == value.modified() - 1) {
+            stored(key, value);
+            followed = value.modified();
+            cache.advance(followed);
+        }
     }
 
     /// Judges a stored value.

@@ -17,6 +17,7 @@ import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.store.CachedStore;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
+import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Condition.Unchanged;
@@ -37,6 +38,7 @@ public final class SignedStore extends CachedStore {
     final InstantSource clock;
     private final LongSupplier maxBytes;
     private volatile Base base;
+    private volatile Runnable lagging = () -> {};
 
     private record Base(long revision, long nanos) {}
 
@@ -49,6 +51,11 @@ public final class SignedStore extends CachedStore {
         this.objects = new AcceptedObjects(authority, cache(), this.log, clock);
         this.clock = clock;
         this.maxBytes = maxBytes;
+    }
+
+    /// Sets what runs when a caller has to wait for the [StoreFollower].
+    public void whenLagging(Runnable action) {
+        lagging = action;
     }
 
     @Override
@@ -71,6 +78,10 @@ public final class SignedStore extends CachedStore {
     }
 
     private void await(long revision) {
+        if (revision() >= revision) {
+            return;
+        }
+        lagging.run();
         try {
             if (!cache().awaitRevision(revision, Coordination.TIMEOUT)) {
                 throw StatusException.unavailable(
@@ -98,7 +109,7 @@ public final class SignedStore extends CachedStore {
             throw StatusException.forbidden(
                     key, "this node is not an operator; run `mycelium kubeconfig` on an operator node");
         }
-        if (StoreKeys.parse(StoreKeys.of(key)).isEmpty()) {
+        if (key.namespace().contains("/") || key.name().contains("/")) {
             throw StatusException.badRequest("a name may not contain '/'");
         }
         AcceptedObjects.Head head = objects.head(key);
@@ -128,6 +139,7 @@ public final class SignedStore extends CachedStore {
             if (!outcome.held()) {
                 throw StatusException.modified(key);
             }
+            objects.committed(key, new KeyValue(name, own.envelope(), 0, outcome.revision(), 0));
             await(outcome.revision());
             if (outcome.revision() - record.base() > AcceptedObjects.REPLAY_WINDOW) {
                 throw StatusException.unavailable(

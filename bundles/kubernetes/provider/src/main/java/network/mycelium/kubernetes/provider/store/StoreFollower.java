@@ -29,24 +29,32 @@ public final class StoreFollower {
 
     /// Reads all objects if needed, or else waits for the next changes.
     ///
+    /// @return whether the changes were only this node's writes, which the view had already
     /// @throws CoordinationException if the group is not reached; the next call misses nothing
-    public void step(Duration timeout) throws CoordinationException {
+    public boolean step(Duration timeout) throws CoordinationException {
         if (!recalled) {
             store.objects.recall();
             recalled = true;
         }
         if (watch == null) {
             reload();
-            return;
+            return false;
         }
         try {
-            apply(watch.next(timeout));
+            List<Event> events = watch.next(timeout);
+            synchronized (store.objects) {
+                long known = store.objects.followed();
+                apply(events.stream().filter(event -> event.revision() > known).toList());
+                store.objects.followed(Math.max(known, watch.revision()));
+                return !events.isEmpty() && events.getLast().revision() <= known;
+            }
         } catch (CoordinationException e) {
             if (e.kind() != CoordinationException.Kind.COMPACTED) {
                 throw e;
             }
             watch = null;
             reload();
+            return false;
         }
     }
 
@@ -71,6 +79,7 @@ public final class StoreFollower {
 
     /// The pages have different revisions. The watch from the first one corrects that, and the cache waits for it.
     private void reload() throws CoordinationException {
+        store.objects.followed(AcceptedObjects.RELOADING);
         ObjectCache cache = store.cache();
         long followedTo = cache.revision();
         Set<ObjectKey> present = new HashSet<>();
@@ -93,5 +102,6 @@ public final class StoreFollower {
         store.objects.reloaded(present, followedTo, start);
         cache.restartHistory(start);
         watch = store.coordination.watch(ALL, start);
+        store.objects.followed(start);
     }
 }

@@ -194,6 +194,22 @@ class SignedStoreTest {
         assertThat(new Node("late").store.wasDeleted(A)).isTrue();
     }
 
+    @Test
+    void own_writes_count_ahead_of_the_watch_but_never_ahead_of_another_change() throws Exception {
+        var ash = new Node("ash");
+        List<Long> seen = new ArrayList<>();
+        ash.store.listen(change -> seen.add(change.revision()));
+        spore.afterCommit = () -> {};
+        ash.put(A, "1");
+        ash.put(A, "2");
+        assertThat(ash.follower.step(Duration.ZERO)).isTrue();
+        new Node("birch").put(B, "other");
+        ash.store.whenLagging(ash::follow);
+        ash.store.remove(A, ash.version(A));
+        assertThat(seen).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(ash.store.ignoredTotal()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"unsigned", "altered", "older", "another key", "another network", "a member's", "missing"})
     void a_value_that_no_operator_wrote_is_ignored_reported_and_repaired(String fault) throws Exception {

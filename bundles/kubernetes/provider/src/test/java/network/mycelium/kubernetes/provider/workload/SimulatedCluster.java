@@ -200,6 +200,11 @@ final class SimulatedCluster {
         }
 
         @Override
+        public long stamp(Kind kind, String namespace) {
+            return 31 * store.stamp(kind, namespace) + lost.hashCode();
+        }
+
+        @Override
         public long revision() {
             return store.revision();
         }

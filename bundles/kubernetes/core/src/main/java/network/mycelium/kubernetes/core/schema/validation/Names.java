@@ -26,13 +26,14 @@ final class Names {
     private Names() {}
 
     static List<String> label(String name) {
-        if (!LABEL.matcher(name).matches() && isSubdomain(name)) {
+        boolean isLabel = LABEL.matcher(name).matches();
+        if (!isLabel && isSubdomain(name)) {
             return problems(name, MAX_LABEL, false, () -> "must not contain dots");
         }
         return problems(
                 name,
                 MAX_LABEL,
-                LABEL.matcher(name).matches(),
+                isLabel,
                 () -> explained(
                         "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and "
                                 + ENDS,
@@ -55,7 +56,12 @@ final class Names {
 
     /// One regular expression for the whole name would recurse for each dot.
     private static boolean isSubdomain(String name) {
-        return Stream.of(name.split("\\.", -1)).allMatch(LABEL.asMatchPredicate());
+        for (String part : name.split("\\.", -1)) {
+            if (!LABEL.matcher(part).matches()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static List<String> service(String name) {

@@ -35,8 +35,12 @@ import network.mycelium.kubernetes.core.workload.status.Observation;
 /// after ten seconds for what depends on time or on other namespaces. For one thread.
 final class NamespaceController {
     private static final Duration REFRESH = Duration.ofSeconds(10);
+    /// These can be many, and are never derived, so a pass does not list them.
+    private static final List<Kind> DATA = List.of(Kind.CONFIG_MAP, Kind.SECRET);
+
     private static final List<Kind> WATCHED = Stream.of(Kind.values())
             .filter(kind -> kind.isNamespaced() && kind.treatment() == Kind.Treatment.IMPLEMENTED && kind != Kind.LEASE)
+            .filter(kind -> !DATA.contains(kind))
             .toList();
 
     private final String namespace;
@@ -89,8 +93,9 @@ final class NamespaceController {
         List<JsonObject> objects = WATCHED.stream()
                 .flatMap(kind -> view.list(kind, namespace).stream())
                 .toList();
+        List<Long> data = DATA.stream().map(kind -> view.stamp(kind, namespace)).toList();
         List<Object> inputs =
-                List.of(shared, versions(objects.stream().filter(object -> !Annotations.isDerived(object))));
+                List.of(shared, data, versions(objects.stream().filter(object -> !Annotations.isDerived(object))));
         if (!inputs.equals(compiledFrom)) {
             compiled = new NamespaceCompiler(view, namespace)
                     .compileAll(instance -> deployed.containsKey(instance)
@@ -120,6 +125,7 @@ final class NamespaceController {
                         new Observation(Optional.of(each), true, Optional.empty(), List.of(), tasks(each, List.of())))
                 .toList();
         List<Object> state = List.of(
+                data,
                 versions(objects.stream()),
                 all.stream().map(NamespaceState.Observed::seen).toList(),
                 shown,
