@@ -24,6 +24,7 @@ import network.mycelium.kubernetes.core.schema.BodyReader;
 import network.mycelium.kubernetes.core.store.CachedStore;
 import network.mycelium.kubernetes.provider.server.ApiServer;
 import network.mycelium.kubernetes.provider.server.PodStreams;
+import network.mycelium.kubernetes.provider.server.WriteAudit;
 import network.mycelium.kubernetes.provider.store.SignedStore;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.health.HealthCheck;
@@ -125,6 +126,11 @@ public final class ServerComponent implements ApiServer.Backend, HealthCheck, Me
         return present(streams);
     }
 
+    @Override
+    public WriteAudit audit() {
+        return storage().audit;
+    }
+
     private static <T> T present(T service) {
         if (service == null) {
             throw StatusException.unavailable(
@@ -210,6 +216,10 @@ public final class ServerComponent implements ApiServer.Backend, HealthCheck, Me
                 .forEach(problem -> problems.add(new Problem(
                         "Kubernetes objects: " + problem,
                         "Check `spore status` and `network status`. Running workloads are not affected.")));
+        current.audit
+                .problem()
+                .ifPresent(problem ->
+                        problems.add(new Problem("Kubernetes objects: " + problem, "Check the disk of this node.")));
         SignedStore store = current.store;
         store.ignored().entrySet().stream()
                 .limit(REPORTED_KEYS)

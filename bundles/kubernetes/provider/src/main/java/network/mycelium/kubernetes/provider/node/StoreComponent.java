@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.identity.Charters;
+import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.Statements;
@@ -18,6 +19,7 @@ import network.mycelium.kubernetes.core.api.GarbageCollector;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.store.ControllerWrites;
 import network.mycelium.kubernetes.core.store.ObjectStore;
+import network.mycelium.kubernetes.provider.server.WriteAudit;
 import network.mycelium.kubernetes.provider.store.CharterAuthority;
 import network.mycelium.kubernetes.provider.store.SignedStore;
 import network.mycelium.kubernetes.provider.store.StoreFollower;
@@ -46,6 +48,9 @@ public final class StoreComponent {
     private static final long LOG_QUOTA = 512L << 20;
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration POLL = Duration.ofSeconds(30);
+    /// While this node writes, one poll fetches the events of several writes. A caller that waits ends the pause.
+    private static final Duration ECHO_PAUSE = Duration.ofMillis(50);
+
     private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(5);
     private static final Duration COLLECT_INTERVAL = Duration.ofMinutes(1);
     private static final Duration COLLECT_SPACING = Duration.ofMillis(100);
@@ -53,6 +58,7 @@ public final class StoreComponent {
     final SignedStore store;
     final StoreRepair repair;
     final ControllerWrites writes;
+    final WriteAudit audit;
     private final BundleContext context;
     private final Stores stores;
     private final StoreFollower follower;
@@ -85,6 +91,7 @@ public final class StoreComponent {
         store = new SignedStore(
                 coordination, authority, stores.log(LOG_NAME, new Log.Options(LOG_QUOTA, true)), clock, () -> maxBytes);
         follower = new StoreFollower(store);
+        store.whenLagging(following::wake);
         repair = new StoreRepair(store);
         writes = new ControllerWrites(store, clock, UUID::randomUUID);
         collector = new GarbageCollector(store, writes, clock);
@@ -93,6 +100,7 @@ public final class StoreComponent {
                 collecting.wakeSpaced(COLLECT_SPACING);
             }
         });
+        audit = new WriteAudit(identity::note).start();
         following.start();
         repairing.start();
         collecting.start();
@@ -104,8 +112,9 @@ public final class StoreComponent {
     }
 
     private Duration follow() {
+        boolean onlyOwnWrites;
         try {
-            follower.step(POLL);
+            onlyOwnWrites = follower.step(POLL);
         } catch (CoordinationException e) {
             problems.put("store", "the primary spore (the Raft group) is unavailable: " + e.getMessage());
             return RETRY;
@@ -115,7 +124,7 @@ public final class StoreComponent {
             loaded = true;
             collecting.wake();
         }
-        return Duration.ZERO;
+        return onlyOwnWrites ? ECHO_PAUSE : Duration.ZERO;
     }
 
     private void repair() {
@@ -179,5 +188,10 @@ public final class StoreComponent {
             LOG.log(Level.WARNING, "the local copy of the Kubernetes objects is incomplete: {0}", e.getMessage());
         }
         stores.close(LOG_NAME);
+        try {
+            audit.close();
+        } catch (IdentityException e) {
+            LOG.log(Level.WARNING, "writes of Kubernetes objects are missing from the audit log: {0}", e.getMessage());
+        }
     }
 }

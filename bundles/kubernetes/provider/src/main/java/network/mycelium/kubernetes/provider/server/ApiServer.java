@@ -49,6 +49,8 @@ public final class ApiServer implements HttpsServers.Handler {
         ObjectApi api();
 
         PodStreams streams();
+
+        WriteAudit audit();
     }
 
     public ApiServer(Backend backend, BodyReader bodies, InstantSource clock, Metrics metrics) {
@@ -193,7 +195,7 @@ public final class ApiServer implements HttpsServers.Handler {
             case "get" -> reads.get(request, route);
             case "list" -> reads.list(request, route);
             case "watch" -> watch(reads, request, route);
-            default -> write(new WriteRequests(backend.api(), reads, bodies), request, verb, route);
+            default -> write(new WriteRequests(backend.api(), reads, bodies, backend.audit()), request, verb, route);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.kubernetes.core.api.DeleteOptions;
 import network.mycelium.kubernetes.core.api.ObjectApi;
@@ -21,17 +22,35 @@ import network.mycelium.kubernetes.core.schema.BodyReader;
 import network.mycelium.kubernetes.core.schema.PatchType;
 
 /// Serves create, update, patch and delete.
-record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies) {
+record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, WriteAudit audit) {
     private static final int MAX_MANAGER = 128;
 
     void create(ApiRequest request, Route route) throws IOException {
         WriteOptions options = options(request, "CreateOptions");
-        request.send(201, api.create(route.kind(), route.namespace(), body(request, options), options));
+        JsonObject body = body(request, options);
+        var key = new ObjectKey(route.kind(), route.namespace(), Metadata.name(body));
+        request.send(
+                201,
+                audited(
+                        request,
+                        "create",
+                        key,
+                        "",
+                        options.dryRun(),
+                        () -> api.create(route.kind(), route.namespace(), body, options)));
     }
 
     void update(ApiRequest request, Route route) throws IOException {
         WriteOptions options = options(request, "UpdateOptions");
-        request.send(200, api.update(route.key(), route.subresource(), body(request, options), options));
+        JsonObject body = body(request, options);
+        request.send(
+                200,
+                audited(
+                        request,
+                        "update",
+                        route,
+                        options,
+                        () -> api.update(route.key(), route.subresource(), body, options)));
     }
 
     void patch(ApiRequest request, Route route) throws IOException {
@@ -49,18 +68,28 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies) {
                 throw invalid(
                         "PatchOptions", FieldError.forbidden("force", "may not be specified for non-apply patch"));
             }
-            request.send(200, api.patch(route.key(), route.subresource(), type, request.body(), options));
+            byte[] patch = request.body();
+            request.send(
+                    200,
+                    audited(
+                            request,
+                            "patch",
+                            route,
+                            options,
+                            () -> api.patch(route.key(), route.subresource(), type, patch, options)));
             return;
         }
         if (request.parameter("fieldManager").isEmpty()) {
             throw invalid("PatchOptions", FieldError.required("fieldManager", "is required for apply patch"));
         }
-        ObjectApi.Applied applied = api.apply(route.key(), route.subresource(), body(request, options), options);
+        JsonObject body = body(request, options);
+        ObjectApi.Applied applied = audited(
+                request, "apply", route, options, () -> api.apply(route.key(), route.subresource(), body, options));
         request.send(applied.created() ? 201 : 200, applied.object());
     }
 
     void delete(ApiRequest request, Route route) throws IOException {
-        ObjectApi.Deleted deleted = api.delete(route.key(), deleteOptions(request));
+        ObjectApi.Deleted deleted = delete(request, route.key(), deleteOptions(request));
         // Kubernetes returns the last state of these kinds, and a status for the others.
         boolean returnsObject = !deleted.gone()
                 || EnumSet.of(
@@ -93,7 +122,7 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies) {
         Selection.Page page = selection.list(reads.store().cache(), 0, 0, "");
         for (JsonObject object : page.items()) {
             try {
-                api.delete(ObjectKey.of(object), options);
+                delete(request, ObjectKey.of(object), options);
             } catch (StatusException e) {
                 if (e.code() != 404) {
                     throw e;
@@ -106,6 +135,38 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies) {
                 route.kind(),
                 JsonObject.object("resourceVersion", Long.toString(page.revision())),
                 page.items());
+    }
+
+    private ObjectApi.Deleted delete(ApiRequest request, ObjectKey key, DeleteOptions options) {
+        return audited(request, "delete", key, "", options.dryRun(), () -> api.delete(key, options));
+    }
+
+    private <T> T audited(ApiRequest request, String verb, Route route, WriteOptions options, Supplier<T> write) {
+        return audited(request, verb, route.key(), route.subresource(), options.dryRun(), write);
+    }
+
+    private <T> T audited(
+            ApiRequest request, String verb, ObjectKey key, String subresource, boolean dryRun, Supplier<T> write) {
+        if (dryRun) {
+            return write.get();
+        }
+        audit.requireWritable();
+        ObjectKey written = key;
+        String outcome = "failed: 500";
+        try {
+            T result = write.get();
+            if (key.name().isEmpty() && result instanceof JsonObject generated) {
+                written = ObjectKey.of(generated);
+            }
+            outcome = "done";
+            return result;
+        } catch (StatusException e) {
+            // Its message may quote the content.
+            outcome = ("failed: " + e.code() + " " + e.reason()).strip();
+            throw e;
+        } finally {
+            audit.record(request.exchange().grant().orElseThrow().name(), verb, written, subresource, outcome);
+        }
     }
 
     private JsonObject body(ApiRequest request, WriteOptions options) throws IOException {

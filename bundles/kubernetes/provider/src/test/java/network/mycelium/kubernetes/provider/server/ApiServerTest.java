@@ -85,6 +85,38 @@ class ApiServerTest {
     }
 
     @Test
+    void writes_are_audited_with_their_token_and_without_their_content() throws Exception {
+        KubernetesClient client = server.client;
+        String body = map("a", "private").toString();
+        client.send("POST", MAPS + "?dryRun=All", body).ok();
+        client.send("POST", MAPS, body).ok();
+        client.get(MAPS + "/a").ok();
+        client.send("PUT", MAPS + "/a", body).ok();
+        client.send("PATCH", MAPS + "/a", "{}", "Content-Type", "application/merge-patch+json")
+                .ok();
+        client.send("PATCH", MAPS + "/a?fieldManager=m", body, "Content-Type", "application/apply-patch+yaml")
+                .ok();
+        client.send("POST", MAPS, map("b, delete secrets/default/c", "private").toString());
+        client.send("DELETE", MAPS, "").ok();
+        Object generated;
+        try (var tenant = client("tenant", Access.FULL, true, "default")) {
+            generated = tenant.send("POST", MAPS, "{\"metadata\":{\"generateName\":\"c-\"}}")
+                    .ok()
+                    .query("/metadata/name");
+        }
+
+        server.audit.flush();
+
+        String verbs = "create #, update #, patch #, apply #, delete #".replace("#", "configmaps/default/a");
+        assertThat(server.audited)
+                .extracting(deed -> String.join(" | ", deed.actor(), deed.action(), deed.details(), deed.outcome()))
+                .containsExactly(
+                        "admin | kubernetes | " + verbs + " | done",
+                        "admin | kubernetes | create configmaps/default/b??delete?secrets?default?c | failed: 422 Invalid",
+                        "tenant | kubernetes | create configmaps/default/" + generated + " | done");
+    }
+
+    @Test
     void only_an_operator_token_writes_or_reaches_secrets_and_containers() throws Exception {
         server.writes.upsert(Kind.POD.newObject("default", "p"));
         assertThat(server.client

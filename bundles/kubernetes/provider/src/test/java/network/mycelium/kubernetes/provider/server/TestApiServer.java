@@ -8,12 +8,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.component.director.file.FileDocumentReader;
 import network.mycelium.http.access.BearerCheck;
 import network.mycelium.http.access.Tokens;
 import network.mycelium.http.server.Certificates;
 import network.mycelium.http.server.HttpsListener;
 import network.mycelium.https.TokenGrant;
+import network.mycelium.identity.NetworkIdentity.Deed;
 import network.mycelium.kubernetes.core.api.GarbageCollector;
 import network.mycelium.kubernetes.core.api.ObjectApi;
 import network.mycelium.kubernetes.core.api.WritePolicy;
@@ -38,6 +40,10 @@ public final class TestApiServer implements AutoCloseable {
     public final Path kubeconfig;
     public final KubernetesClient client;
 
+    /// The entries that [WriteAudit#flush] has written.
+    final List<Deed> audited = new CopyOnWriteArrayList<>();
+
+    final WriteAudit audit = new WriteAudit(audited::add);
     final Tokens tokens;
     final ApiServer server;
     private final Path directory;
@@ -66,7 +72,7 @@ public final class TestApiServer implements AutoCloseable {
             }
         });
         server = new ApiServer(
-                new Parts(store, api, streams), new BodyReader(new FileDocumentReader()), clock, new Metrics());
+                new Parts(store, api, streams, audit), new BodyReader(new FileDocumentReader()), clock, new Metrics());
         tokens = new Tokens(directory.resolve("tokens"), clock);
         listener = new HttpsListener(
                 InetAddress.getLoopbackAddress(),
@@ -78,7 +84,8 @@ public final class TestApiServer implements AutoCloseable {
         client = new KubernetesClient(kubeconfig);
     }
 
-    private record Parts(CachedStore store, ObjectApi api, PodStreams streams) implements ApiServer.Backend {}
+    private record Parts(CachedStore store, ObjectApi api, PodStreams streams, WriteAudit audit)
+            implements ApiServer.Backend {}
 
     /// Creates a token, and writes a kubeconfig with it.
     public Path kubeconfig(TokenGrant grant) throws IOException {
