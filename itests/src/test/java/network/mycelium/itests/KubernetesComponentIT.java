@@ -57,6 +57,10 @@ class KubernetesComponentIT {
             assertThat(first.send("node", "health").out()).containsPattern("kubernetes .*\\d+ objects");
             assertThat(first.metric("mycelium_kubernetes_object_bytes")).isPositive();
             first.send("kubernetes", "workloads").ok();
+            await().untilAsserted(
+                            () -> assertThat(first.send("network", "audit").ok().out())
+                                    .contains("create configmaps/default/a", "create secrets/default/s")
+                                    .doesNotContain(PASSWORD));
             first.kill();
 
             NodeProcess node = network.node("founder");
@@ -86,6 +90,40 @@ class KubernetesComponentIT {
                 JvmContent.awaitGone(node, "mycelium.kubernetes");
                 assertThat(node.send("node", "resources", "--reserved").ok().out())
                         .doesNotContain("kubernetes");
+            }
+        }
+    }
+
+    @Test
+    void the_key_of_the_secrets_waits_for_a_second_operator() throws Exception {
+        try (var network = network()) {
+            List<NodeProcess> all = network.network(2);
+            NodeProcess second = all.getLast();
+            TestNetwork.direct(all.getFirst(), "kubernetes");
+            try (var client = KubernetesAccess.open(all.getFirst()).client()) {
+                network.amend(all, "add", "node1");
+                KubernetesClient.Reply refused = client.send("POST", SECRETS, object("s", PASSWORD));
+                assertThat(refused.code()).as(refused.body()).isEqualTo(503);
+                String message = refused.json().getString("message");
+                assertThat(client.send("POST", SECRETS, object("s", PASSWORD)).body())
+                        .contains(message);
+                assertThat(client.get(SECRETS + "/s").code()).isEqualTo(404);
+                client.send("POST", MAPS, object("a", "1")).ok();
+
+                String[] command =
+                        message.replaceFirst(".*`mycelium (.*)`.*", "$1").split(" ");
+                await().atMost(TestNetwork.SOON)
+                        .until(() -> second.send("network", "proposals").out().contains(command[3]));
+                second.send(command).ok();
+                await().atMost(TestNetwork.SOON)
+                        .until(() -> client.send("POST", SECRETS, object("s", PASSWORD))
+                                        .code()
+                                == 201);
+            }
+            try (var client = KubernetesAccess.open(second).client()) {
+                await().atMost(TestNetwork.SOON)
+                        .until(() -> client.get(SECRETS + "/s").code() == 200);
+                assertThat(value(client, SECRETS + "/s")).isEqualTo(PASSWORD);
             }
         }
     }

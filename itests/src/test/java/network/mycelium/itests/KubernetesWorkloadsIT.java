@@ -161,6 +161,47 @@ class KubernetesWorkloadsIT {
         }
     }
 
+    @Test
+    void another_operator_routes_ingresses_after_the_elected_one_has_died() throws Exception {
+        KubernetesPrograms.path(KUBECTL);
+        KubernetesPrograms.path("traefik");
+        try (var hosts = new ContainerNetwork(temp, 3)) {
+            start(hosts, "nginx", 1);
+            hosts.container("import", ContainerNetwork.image("traefik"), "traefik:v3.7")
+                    .ok();
+            hosts.awaitVoters(3);
+            connect(0);
+            // The founder wins the election, because it is the only operator so far.
+            run("create deployment web --image=nginx --replicas=3");
+            run("expose deployment web --port=80");
+            run("create ingress first --rule=first.example.org/*=web:80");
+            run("wait ingress/first --for=jsonpath={.status.loadBalancer.ingress}" + TIMEOUT);
+            // Traefik's image is then on a node that survives.
+            run("-n kube-system scale deployment/ingress-traefik --replicas=3");
+            run("-n kube-system rollout status deployment/ingress-traefik" + TIMEOUT);
+            run("rollout status deployment/web" + TIMEOUT);
+            hosts.network.operators(hosts.nodes, "node1");
+            connect(1);
+            await().atMost(SOON)
+                    .until(() -> kubectl.run("get", "secrets", "-A").out().contains("ingress-traefik"));
+
+            hosts.cutPower(0);
+            await().atMost(SOON)
+                    .until(() -> kubectl.run("create", "ingress", "second", "--rule=second.example.org/*=web:80")
+                                    .exit()
+                            == 0);
+
+            run("wait ingress/second --for=jsonpath={.status.loadBalancer.ingress}" + TIMEOUT);
+            for (String name : List.of("first", "second")) {
+                String request = "curl -s -m 3 --noproxy '*' -H 'Host: %s.example.org' http://%s || true"
+                        .formatted(name, hosts.host(1).address());
+                await().atMost(SOON)
+                        .untilAsserted(() -> assertThat(hosts.host(2).run("sh", "-c", request))
+                                .contains("Welcome to nginx"));
+            }
+        }
+    }
+
     private static void charter(ContainerNetwork hosts, String... change) throws IOException {
         List<String> words = new ArrayList<>(List.of("network", "charter"));
         words.addAll(List.of(change));
