@@ -36,7 +36,7 @@ public final class Document {
     private final List<String> unknown;
 
     private Document(Map<String, Object> fields) {
-        this.fields = Collections.unmodifiableMap(DiscoveryReader.completed(fields));
+        this.fields = Collections.unmodifiableMap(DiscoveryReader.completed(ReleaseGuard.removed(fields)));
         List<String> unasked = new ArrayList<>();
         deployment = DeploymentReader.read(Fields.of(this.fields, unasked));
         unknown = List.copyOf(unasked);
@@ -103,9 +103,9 @@ public final class Document {
         return fields;
     }
 
-    /// On one line.
+    /// On one line, as it is signed. See [ReleaseGuard] for what that adds.
     public String text() {
-        return Json.write(fields);
+        return Json.write(ReleaseGuard.added(fields, deployment));
     }
 
     @Override

@@ -1,0 +1,45 @@
+package network.mycelium.containers.core.document;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.ReplicaSetup;
+
+/// Keeps nodes of earlier releases from running a deployment without a field that affects its security or data.
+///
+/// Those nodes ignore unknown fields. But they start no container whose secret is missing, and no VM that names a
+/// secret. So the text of such a document names a secret that does not exist, and this release removes that name when
+/// it reads the text. A release with further fields of this kind adds the next number.
+final class ReleaseGuard {
+    private static final String SECRETS = "secrets";
+    private static final String MARK = "upgrade-this-node-to-document-format-2";
+
+    private ReleaseGuard() {}
+
+    /// The fields as they are signed.
+    static Map<String, Object> added(Map<String, Object> fields, Deployment deployment) {
+        if (deployment.setup().equals(ReplicaSetup.NONE) && !deployment.hasReplicatedVolume()) {
+            return fields;
+        }
+        List<Object> secrets = new ArrayList<>(List.of(MARK));
+        if (fields.get(SECRETS) instanceof List<?> own) {
+            secrets.addAll(own);
+        }
+        Map<String, Object> guarded = new LinkedHashMap<>(fields);
+        guarded.put(SECRETS, secrets);
+        return guarded;
+    }
+
+    /// The fields as their author wrote them.
+    static Map<String, Object> removed(Map<String, Object> fields) {
+        if (!(fields.get(SECRETS) instanceof List<?> secrets) || !secrets.contains(MARK)) {
+            return fields;
+        }
+        List<?> own = secrets.stream().filter(secret -> !MARK.equals(secret)).toList();
+        Map<String, Object> plain = new LinkedHashMap<>(fields);
+        plain.compute(SECRETS, (_, _) -> own.isEmpty() ? null : own);
+        return plain;
+    }
+}
