@@ -20,9 +20,10 @@ public record ReplicaSetup(
         boolean nonRoot,
         Optional<Long> fsGroup,
         List<Long> groups,
-        List<Projection> projections) {
+        List<Projection> projections,
+        List<SubPath> subPaths) {
     public static final ReplicaSetup NONE =
-            new ReplicaSetup("", "", false, false, false, Optional.empty(), List.of(), List.of());
+            new ReplicaSetup("", "", false, false, false, Optional.empty(), List.of(), List.of(), List.of());
 
     /// A secret that contains several variables or files, for one container. Its changes restart nothing.
     ///
@@ -30,4 +31,19 @@ public record ReplicaSetup(
     /// @param target where its files are mounted; empty if it contains variables
     /// @param entry the only file or directory of it that is mounted; empty for all
     public record Projection(String secret, String container, String target, String entry) {}
+
+    /// Narrows one mount of a volume to a directory or file in it.
+    ///
+    /// @param container the name of an init container or a sidecar; empty for the main container
+    /// @param target of that container's mount
+    /// @param path relative to the volume, without `.`, `..` and empty names
+    public record SubPath(String container, String target, String path) {}
+
+    /// The part of its volume that a container's mount shows; empty for all of it.
+    public Optional<String> subPath(String container, String target) {
+        return subPaths.stream()
+                .filter(one -> one.container.equals(container) && one.target.equals(target))
+                .map(SubPath::path)
+                .findFirst();
+    }
 }

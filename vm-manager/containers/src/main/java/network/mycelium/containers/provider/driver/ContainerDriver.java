@@ -98,7 +98,10 @@ public final class ContainerDriver implements RuntimeDriver {
             AttachedVolumes attached = ends.add(attach(deployment, context));
             Held held = ends.add(
                     context.interruptibly(() -> attached.access(() -> hold(deployment, image.layers(), attached))));
-            VolumeGroups.grant(deployment, held.mounts());
+            attached.access(() -> {
+                VolumeGroups.grant(deployment, held.mounts());
+                return null;
+            });
             Handed handed = ends.add(hand(deployment, id, changed));
             Attachment place = ends.add(parts.network()
                     .attach(id, ServiceAddresses.ofReplica(deployment, number).map(InetAddress::ofLiteral)));
@@ -120,7 +123,7 @@ public final class ContainerDriver implements RuntimeDriver {
                     document,
                     image.config(),
                     image.layers(),
-                    with(deployment, around, mounts.main(), handed.projected("")));
+                    with(deployment, around, attached.access(mounts::main), handed.projected("")));
             List<ContainerSpec> companions = new ArrayList<>();
             for (Companion each : deployment.pod().companions()) {
                 LocalImage own = images.get(each.image());
@@ -129,7 +132,11 @@ public final class ContainerDriver implements RuntimeDriver {
                         each,
                         own.config(),
                         own.layers(),
-                        with(deployment, around, mounts.of(each.mounts()), handed.projected(each.name()))));
+                        with(
+                                deployment,
+                                around,
+                                attached.access(() -> mounts.of(each.name(), each.mounts())),
+                                handed.projected(each.name()))));
             }
             Container container = companions.isEmpty()
                     ? start(parts, main)
@@ -243,6 +250,8 @@ public final class ContainerDriver implements RuntimeDriver {
                 throw new IOException(container.id() + " lacks an init container or a sidecar");
             }
             ends.add(volumes.adopt(deployment));
+            // Its subPaths are unmounted before their volumes.
+            ends.add(ReplicaFiles.of(engine.home(), main.id()));
             ends.add(values.hand(deployment, container.id(), changed));
             try {
                 claims.reserve(deployment, ends, restart);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Companion.VolumeMount;
 import network.mycelium.containers.core.Deployment;
@@ -16,24 +17,41 @@ import network.mycelium.containers.runtime.spec.Mount;
 /// @param common what all containers get: name resolution, config and secrets
 record PodMounts(Deployment deployment, List<Mount> volumes, List<Mount> common, ReplicaFiles files) {
     List<Mount> main() throws IOException {
-        return of(deployment.volumes().stream()
-                .filter(volume -> !volume.target().startsWith(Companion.PRIVATE))
-                .map(volume -> new VolumeMount(volume.target(), volume.target(), volume.readOnly()))
-                .toList());
+        return of(
+                "",
+                deployment.volumes().stream()
+                        .filter(volume -> !volume.target().startsWith(Companion.PRIVATE))
+                        .map(volume -> new VolumeMount(volume.target(), volume.target(), volume.readOnly()))
+                        .toList());
     }
 
     /// Parents come first, so that no mount hides another.
-    List<Mount> of(List<VolumeMount> wanted) throws IOException {
+    ///
+    /// @param container the name of an init container or a sidecar; empty for the main container
+    List<Mount> of(String container, List<VolumeMount> wanted) throws IOException {
         List<Mount> mounts = new ArrayList<>(common);
         for (VolumeMount each : wanted) {
-            mounts.add(mount(each));
+            Mount whole = mount(each);
+            Optional<String> part = deployment.setup().subPath(container, each.target());
+            mounts.add(part.isEmpty() ? whole : part(container + "." + wanted.indexOf(each), each, whole, part.get()));
         }
         mounts.sort(Comparator.comparingInt(mount -> mount.target().split("/+").length));
         return mounts;
     }
 
+    /// Nothing is created in a network volume that this replica only reads.
+    private Mount part(String name, VolumeMount wanted, Mount whole, String path) throws IOException {
+        Volume volume = deployment.volumes().get(index(wanted));
+        boolean create = volume.kind() != Volume.Kind.NETWORK || !volume.readOnly();
+        return new Mount(files.subPath(name, whole, path, create), whole.target(), whole.readOnly(), false);
+    }
+
+    private int index(VolumeMount wanted) {
+        return deployment.volumes().stream().map(Volume::target).toList().indexOf(wanted.volume());
+    }
+
     private Mount mount(VolumeMount wanted) throws IOException {
-        int index = deployment.volumes().stream().map(Volume::target).toList().indexOf(wanted.volume());
+        int index = index(wanted);
         Volume volume = deployment.volumes().get(index);
         Mount held = volumes.get(index);
         if (volume.kind() != Volume.Kind.MEMORY) {

@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.driver;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,14 +15,17 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Sandbox;
 import network.mycelium.containers.network.bridge.Attachment;
 import network.mycelium.containers.network.dns.DnsSettings;
+import network.mycelium.containers.runtime.session.VolumeEntry;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.containers.secrets.Mounts;
 import network.mycelium.containers.secrets.Tool;
 
-/// The files that the containers of one replica share until it stops: those that resolve names, and memory volumes.
+/// The files that the containers of one replica share until it stops: those that resolve names, memory volumes, and
+/// the mount points of subPaths.
 record ReplicaFiles(Path directory) implements AutoCloseable {
     private static final Path HOST_RESOLVER = Path.of("/etc/resolv.conf");
+    private static final String SUB_PATHS = "sub-paths";
     private static final int DNS = 53;
     /// musl ignores a longer `search` line.
     private static final int LONGEST_LINE = 254;
@@ -122,8 +126,42 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
         return volume;
     }
 
+    /// Mounts a part of a volume where no container can replace it, because each restart resolves the path again.
+    ///
+    /// @param name the same for the same mount of this replica
+    Path subPath(String name, Mount volume, String path, boolean create) throws IOException {
+        Path point = Files.createDirectories(directory.resolve(SUB_PATHS)).resolve(name);
+        if (Folders.within(point.getParent()).contains(point)) {
+            release(point);
+        }
+        try (VolumeEntry entry = VolumeEntry.open(volume.source(), path, create)) {
+            if (Files.isDirectory(entry.path())) {
+                Files.createDirectory(point);
+            } else {
+                Files.createFile(point);
+            }
+            Tool.run(
+                    List.of("mount", "--no-canonicalize", "--bind", entry.path().toString(), point.toString()));
+        }
+        return point;
+    }
+
+    /// A point that is still mounted cannot be deleted, so no later step removes the volume's files.
+    private static void release(Path point) throws IOException {
+        try {
+            Tool.run(List.of("umount", "--lazy", "--no-canonicalize", point.toString()));
+        } catch (IOException e) {
+            System.getLogger(ReplicaFiles.class.getName())
+                    .log(Level.DEBUG, "{0} is not mounted: {1}", point, e.getMessage());
+        }
+        Files.delete(point);
+    }
+
     @Override
     public void close() throws IOException {
+        for (Path point : Folders.within(directory.resolve(SUB_PATHS))) {
+            release(point);
+        }
         for (Path volume : Folders.within(directory.resolve("volumes"))) {
             if (Mounts.isPoint(volume)) {
                 Tool.run(List.of("umount", volume.toString()));

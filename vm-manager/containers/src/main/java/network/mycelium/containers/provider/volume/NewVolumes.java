@@ -32,7 +32,10 @@ final class NewVolumes {
                     || volume.kind() == Volume.Kind.REPLICATED
                     || (volume.kind() == Volume.Kind.NETWORK && !volume.readOnly());
             for (Mount mount : mounts) {
-                if (own && mount.target().equals(volume.target())) {
+                // The image's files at the mount point of a subPath do not belong into the volume's root.
+                boolean isWhole =
+                        deployment.setup().subPath("", volume.target()).isEmpty();
+                if (own && isWhole && mount.target().equals(volume.target())) {
                     fill(mount, layers);
                 }
             }

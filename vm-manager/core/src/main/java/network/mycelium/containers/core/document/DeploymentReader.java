@@ -129,7 +129,7 @@ final class DeploymentReader {
                 access(fields.object("access")),
                 security(security),
                 pod,
-                SetupReader.read(fields, driver, pod),
+                SetupReader.read(fields, driver, pod, volumes),
                 machine,
                 driver,
                 fields.pairs("labels", MOST_ITEMS));

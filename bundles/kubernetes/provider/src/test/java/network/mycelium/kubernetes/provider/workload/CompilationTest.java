@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import network.mycelium.containers.core.ReplicaSetup.SubPath;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
@@ -167,10 +168,8 @@ class CompilationTest {
             nodeSelector: {kubernetes.io/hostname: ash} | | spec.template.spec.nodeSelector
             initContainers: [{name: i, image: a}] | securityContext: {capabilities: {add: [NET_ADMIN]}} | \
             initContainers[0].securityContext.capabilities.add
-            volumes: [{name: v, persistentVolumeClaim: {claimName: c}}] | volumeMounts: [{name: v, mountPath: /v, \
+            volumes: [{name: v, hostPath: {path: /srv}}] | volumeMounts: [{name: v, mountPath: /v, \
             subPath: a}] | volumeMounts[0].subPath
-            volumes: [{name: v, emptyDir: {}}] | volumeMounts: [{name: v, mountPath: /a}, {name: v, mountPath: /b, \
-            subPath: b}] | volumeMounts[1].subPath
             securityContext: {sysctls: [{name: vm.swappiness, value: "1"}]} | | vm.swappiness would change the host
             | env: [{name: A, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}] | env[0].valueFrom.fieldRef.fieldPath
             | readinessProbe: {tcpSocket: {port: nope}} | readinessProbe.tcpSocket.port
@@ -319,5 +318,15 @@ class CompilationTest {
 
         assertThat(document.pairs("labels")).containsKey("tier");
         assertThat(document.texts("access", "services")).containsExactly("-.-");
+    }
+
+    @Test
+    void a_sub_path_narrows_the_mount_of_one_container() {
+        JsonObject document = compile(
+                "volumes: [{name: v, emptyDir: {}}], initContainers: [{name: i, image: a, volumeMounts: "
+                        + "[{name: v, mountPath: /all}, {name: v, mountPath: /a, subPath: other}]}]",
+                "volumeMounts: [{name: v, mountPath: /a/, subPath: ./x//y/}]");
+        assertThat(Document.parse(document.toString()).deployment().setup().subPaths())
+                .containsExactly(new SubPath("i", "/a", "other"), new SubPath("", "/a", "x/y"));
     }
 }

@@ -51,11 +51,7 @@ final class SimulatedContainers implements NativeView, NativeWrites, NativeRules
     private int created;
 
     private static Deployment read(JsonObject document) {
-        // Replicated volumes are checked as local ones, so that these tests do not depend on that kind.
-        String text = document.toString()
-                .replace("\"kind\":\"replicated\"", "\"kind\":\"local\"")
-                .replaceAll("\"sizeGiB\":\\d+,", "");
-        Document read = Document.parse(text);
+        Document read = Document.parse(document.toString());
         if (!read.unknown().isEmpty()) {
             throw new IllegalArgumentException("Unknown deployment fields: " + read.unknown());
         }

@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
-import network.mycelium.kubernetes.core.workload.NativeNames;
 
 /// Compiles the mounts of a pod's containers into native volumes and projections.
 final class PodVolumes {
-    private static final int HASH_DIGITS = 8;
 
     private final Compilation compilation;
     /// The native volumes of a StatefulSet's claim templates, by name.
     private final Map<String, JsonObject> templates = new TreeMap<>();
+
+    private final List<JsonObject> subPaths = new ArrayList<>();
 
     PodVolumes(Compilation compilation) {
         this.compilation = compilation;
@@ -60,7 +60,7 @@ final class PodVolumes {
     private Optional<JsonObject> volume(Compilation.Container container, JsonObject mount, String mountPath) {
         String name = mount.text("name");
         if (templates.containsKey(name)) {
-            return Optional.of(whole(templates.get(name), mount, mountPath));
+            return Optional.of(narrowed(templates.get(name), container, mount));
         }
         List<JsonObject> declared = compilation.pod().children("volumes");
         int index = declared.stream().map(each -> each.text("name")).toList().indexOf(name);
@@ -75,16 +75,30 @@ final class PodVolumes {
             return Optional.empty();
         }
         if (volume.has("hostPath")) {
-            return Optional.of(
-                    whole(object("kind", "host", "source", volume.text("hostPath", "path")), mount, mountPath));
+            if (!subPath(mount).isEmpty()) {
+                compilation
+                        .findings()
+                        .refuse(
+                                mountPath + ".subPath",
+                                "Mycelium mounts host paths whole. Add the subPath to the hostPath");
+            }
+            return Optional.of(object("kind", "host", "source", volume.text("hostPath", "path")));
         }
         if (volume.has("persistentVolumeClaim")) {
-            return Optional.of(whole(claimed(volume.child("persistentVolumeClaim"), path), mount, mountPath));
+            return Optional.of(narrowed(claimed(volume.child("persistentVolumeClaim"), path), container, mount));
         }
         if (!volume.without("name", "emptyDir").isEmpty()) {
             compilation.findings().refuse(path, "Mycelium does not support this type of volume");
         }
-        return Optional.of(inMemory(mount, mountPath));
+        return Optional.of(narrowed(object("kind", "memory", "source", name), container, mount));
+    }
+
+    private JsonObject narrowed(JsonObject volume, Compilation.Container container, JsonObject mount) {
+        if (!subPath(mount).isEmpty()) {
+            subPaths.add(object("target", target(mount), "path", subPath(mount))
+                    .with("container", container.companion().isEmpty() ? null : container.companion()));
+        }
+        return volume;
     }
 
     private void project(Compilation.Container container, JsonObject mount, Map<String, JsonObject> files) {
@@ -113,37 +127,8 @@ final class PodVolumes {
         return Claims.ofClaim(compilation, reference.text("claimName")).with("readOnly", reference.isTrue("readOnly"));
     }
 
-    private JsonObject whole(JsonObject volume, JsonObject mount, String mountPath) {
-        if (!subPath(mount).isEmpty()) {
-            compilation
-                    .findings()
-                    .refuse(
-                            mountPath + ".subPath",
-                            "Mycelium mounts claims and host paths whole. Use a subdirectory of the mountPath");
-        }
-        return volume;
-    }
-
-    /// Each `subPath` is a volume of its own, which is the same as long as none contains another.
-    private JsonObject inMemory(JsonObject mount, String mountPath) {
-        String own = subPath(mount);
-        boolean isContained = compilation.workload().containers().stream()
-                .flatMap(container -> container.children("volumeMounts").stream())
-                .filter(other -> other.text("name").equals(mount.text("name")))
-                .map(PodVolumes::subPath)
-                .anyMatch(other -> !own.isEmpty() && (other.isEmpty() || own.startsWith(other + "/")));
-        if (isContained) {
-            compilation
-                    .findings()
-                    .refuse(
-                            mountPath + ".subPath",
-                            "Mycelium cannot mount both a directory of an emptyDir and its parent");
-        }
-        String name = mount.text("name");
-        return object(
-                "kind",
-                "memory",
-                "source",
-                own.isEmpty() ? name : "sub_" + NativeNames.hash(name + "/" + own, HASH_DIGITS));
+    /// The native field `setup.subPaths`, once the volumes of all containers are compiled.
+    List<JsonObject> subPaths() {
+        return subPaths;
     }
 }

@@ -129,7 +129,8 @@ final class WorkloadCompiler {
                         workload.spec().text("serviceName").isEmpty()
                                 ? null
                                 : workload.spec().get("serviceName"))
-                .with("projections", orNull(compilation.projections()));
+                .with("projections", orNull(compilation.projections()))
+                .with("subPaths", orNull(volumes.subPaths()));
     }
 
     private static String label(String name) {
