@@ -5,8 +5,12 @@ import static network.mycelium.bench.containers.ContainersBench.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleConsumer;
 import network.mycelium.testkit.Metric;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
@@ -15,15 +19,16 @@ import org.json.JSONObject;
 /// A replicated volume with three copies beside a local one. All nodes share this machine's CPUs and disk.
 public final class VolumesBench {
     private static final int NODES = 3;
-    private static final int RUNS = Integer.getInteger("runs", 5);
-    private static final int SECONDS = Integer.getInteger("seconds", 10);
-    private static final int DEATHS = Integer.getInteger("deaths", 5);
+    private static final int RUNS = Integer.getInteger("runs", 3);
+    private static final int SECONDS = Integer.getInteger("seconds", 5);
+    private static final int DEATHS = Integer.getInteger("deaths", 3);
     private static final String LOCAL = "local";
 
     private final ContainerNetwork network;
     private final Metric synced = new Metric("synced 4 KiB writes", "1/s");
     private final Metric sequential = new Metric("sequential writes, synced at the end", "MiB/s");
     private final Metric cached = new Metric("cached 4 KiB read", "ns");
+    private final Metric idle = new Metric("idle CPU of three hosts", "% core");
     private final Metric failover = new Metric("power cut: until it serves elsewhere", "s");
 
     private VolumesBench(ContainerNetwork network) {
@@ -36,7 +41,7 @@ public final class VolumesBench {
             var bench = new VolumesBench(network);
             bench.measure();
             Metric.print(
-                    List.of(bench.synced, bench.sequential, bench.cached, bench.failover),
+                    List.of(bench.synced, bench.sequential, bench.cached, bench.idle, bench.failover),
                     args.length > 0 && args[0].equals("--json"));
         }
     }
@@ -73,10 +78,41 @@ public final class VolumesBench {
             cached.ours(1e9 / fio("mirrored", "read", reads));
             cached.peer(LOCAL, 1e9 / fio("plain", "read", reads));
         }
+        network.container("scale", "mirrored", "0").ok();
+        network.awaitGone("mirrored");
+        measureIdle(percent -> idle.peer(LOCAL, percent));
         network.undeploy("plain");
+        network.deploy("mirrored", "--replicas", "1", "--wait", "300");
+        awaitCopies();
+        measureIdle(idle::ours);
         for (int death = 0; death < DEATHS; death++) {
             failOver();
         }
+    }
+
+    /// Of all processes on the hosts, so with qemu-storage-daemon.
+    private void measureIdle(DoubleConsumer percent) throws InterruptedException {
+        Duration window = Duration.ofSeconds(SECONDS);
+        Thread.sleep(window);
+        for (int run = 0; run < RUNS; run++) {
+            List<ProcessHandle> processes = network.laboratory.hosts().stream()
+                    .flatMap(host -> host.processes().stream())
+                    .toList();
+            Map<ProcessHandle, Duration> before = cpu(processes);
+            Thread.sleep(window);
+            long used = cpu(processes).entrySet().stream()
+                    .mapToLong(one ->
+                            one.getValue().minus(before.get(one.getKey())).toMillis())
+                    .sum();
+            percent.accept(100.0 * used / window.toMillis());
+        }
+    }
+
+    /// Without the processes that have ended.
+    private static Map<ProcessHandle, Duration> cpu(List<ProcessHandle> processes) {
+        Map<ProcessHandle, Duration> times = new HashMap<>();
+        processes.forEach(one -> one.info().totalCpuDuration().ifPresent(time -> times.put(one, time)));
+        return times;
     }
 
     private void compare(Metric metric, String direction, String... options) throws IOException {

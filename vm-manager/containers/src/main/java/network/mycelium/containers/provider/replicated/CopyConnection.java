@@ -57,7 +57,7 @@ final class CopyConnection {
             OutputStream out = new BufferedOutputStream(stream.output(), BATCH);
             while (!closed) {
                 for (Request next; (next = queue.poll()) != null; ) {
-                    out.write(Delimited.frame(MirrorCodec.encode(next)));
+                    MirrorCodec.write(next, out);
                 }
                 out.flush();
                 // A write that blocked may have used up the permit.

@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.replicated;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
@@ -102,7 +103,12 @@ final class CopyServer {
         busySince = System.nanoTime();
         progressed = true;
         heartbeat.wakeAfter(BEAT);
-        return MirrorCodec.request(Delimited.body(in, size), stream.peer().toString());
+        // Delimited.body would collect it in pieces, and copy these.
+        byte[] message = new byte[size];
+        if (in.readNBytes(message, 0, size) < size) {
+            throw new EOFException("a request is truncated");
+        }
+        return MirrorCodec.request(message, stream.peer().toString());
     }
 
     /// A slow link or a long sync is no silence.

@@ -1,13 +1,17 @@
 package network.mycelium.containers.provider.replicated;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import network.mycelium.containers.core.mirror.Copy;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.libp2p.multiformats.Varint;
 
 /// The messages of `/mycelium/volume/1`, as volumes.proto describes them. Each write passes through here, so it uses
 /// no generated classes.
@@ -16,6 +20,8 @@ final class MirrorCodec {
     static final int MAX_REQUEST = CopyFile.EXTENT + 1024;
     static final int MAX_REPLY = Copy.MAX_STAMPS * Long.BYTES + 1024;
     private static final int MAX_REASON = 200;
+
+    private static final int LENGTH_DELIMITED = 2;
 
     private static final int KIND = 1;
     private static final int OFFSET = 2;
@@ -44,7 +50,7 @@ final class MirrorCodec {
                         .varint(VERSION, open.version())
                         .varint(SERIAL, open.serial());
             case Request.Write(long offset, byte[] data, long nonce) ->
-                kind(2).varint(OFFSET, offset).varint(STAMP, nonce).bytes(DATA, data);
+                writeHead(offset, nonce).bytes(DATA, data);
             case Request.Zero(long offset, long length, long nonce) ->
                 kind(3).varint(OFFSET, offset).varint(LENGTH, length).varint(STAMP, nonce);
             case Request.Flush(boolean durable) -> kind(4).varint(MODE, durable ? 1 : 0);
@@ -56,6 +62,28 @@ final class MirrorCodec {
                 kind(7).varint(OFFSET, extent).varint(STAMP, stamp).bytes(DATA, data);
         };
         return out.toBytes();
+    }
+
+    /// Writes a request after its length. The content of a write is not copied: a node's young generation is small,
+    /// and collecting such copies would cost more than encrypting them.
+    static void write(Request request, OutputStream out) throws IOException {
+        if (!(request instanceof Request.Write(long offset, byte[] data, long nonce))) {
+            out.write(Delimited.frame(encode(request)));
+            return;
+        }
+        var head = new ByteArrayOutputStream();
+        head.writeBytes(writeHead(offset, nonce).toBytes());
+        Varint.write(DATA << 3 | LENGTH_DELIMITED, head);
+        Varint.write(data.length, head);
+        var size = new ByteArrayOutputStream();
+        Varint.write(head.size() + data.length, size);
+        size.writeTo(out);
+        head.writeTo(out);
+        out.write(data);
+    }
+
+    private static ProtoWriter writeHead(long offset, long nonce) {
+        return kind(2).varint(OFFSET, offset).varint(STAMP, nonce);
     }
 
     /// @param writer the authenticated peer

@@ -2,17 +2,22 @@ package network.mycelium.containers.provider.replicated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MirrorCodecTest {
     private static final Request OPEN =
@@ -89,5 +94,15 @@ class MirrorCodecTest {
                         MirrorCodec.encode(WRITE),
                         "stamps",
                         MirrorCodec.encode(STAMPS)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 127, 128, 16_384, CopyFile.EXTENT})
+    void a_write_that_is_not_copied_has_the_same_bytes(int length) throws IOException {
+        var write = new Request.Write(1L << 39, new byte[length], -1);
+        Arrays.fill(write.data(), (byte) 7);
+        var out = new ByteArrayOutputStream();
+        MirrorCodec.write(write, out);
+        assertThat(out.toByteArray()).isEqualTo(Delimited.frame(MirrorCodec.encode(write)));
     }
 }
