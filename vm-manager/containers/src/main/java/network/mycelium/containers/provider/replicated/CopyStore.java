@@ -132,6 +132,16 @@ final class CopyStore {
                 Files.getLastModifiedTime(image).toInstant()));
     }
 
+    /// The peer ID of the node that opened the copy last; empty without a usable copy.
+    Optional<String> lastWriter(String name) {
+        try {
+            return find(name).map(one -> one.state().writer());
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The copy of {0} is unusable: {1}", name, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
     synchronized Lease open(String name) throws IOException {
         Opened opened = open.get(name);
         if (opened == null) {

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.Envelopes;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.Watch;
@@ -73,19 +74,21 @@ public final class ReplicatedCopies implements StateHolder {
             @Reference Volumes volumes,
             @Reference Director director,
             @Reference NetworkIdentity identity,
-            @Reference Host host)
+            @Reference Envelopes envelopes)
             throws IOException {
         this(
                 Path.of(context.getProperty("mycelium.home")),
                 volumes.store(),
                 volumes::coordination,
-                new StorageNodes(director, identity, host.id().toString()));
+                envelopes,
+                new StorageNodes(director, identity, envelopes.self().toString()));
     }
 
-    ReplicatedCopies(Path home, VolumeStore local, Supplier<Coordination> coordination, StorageNodes nodes)
+    ReplicatedCopies(
+            Path home, VolumeStore local, Supplier<Coordination> coordination, Envelopes envelopes, StorageNodes nodes)
             throws IOException {
         this.store = new CopyStore(home.resolve("state/containers/replicated"), local);
-        this.records = new VolumeRecords(coordination, nodes::present);
+        this.records = new VolumeRecords(coordination, envelopes, nodes, store);
         this.nodes = nodes;
         store.clean();
     }
@@ -101,10 +104,14 @@ public final class ReplicatedCopies implements StateHolder {
         loop.join();
     }
 
-    /// Only the node that the record names as the writer is admitted, and only a signed deployment gets disk space.
+    /// Only the writer in a trusted record is admitted, and only a signed deployment gets disk space.
     CopyStore.Lease admit(Request.Open open) throws IOException {
         VolumeName name = VolumeName.parse(open.volume()).orElseThrow(() -> new IOException("invalid volume name"));
         VolumeRecord record = records.get(open.volume());
+        if (record.equals(VolumeRecords.UNTRUSTED)) {
+            throw new IOException(
+                    "the deployment's placement does not select the node that signed the volume's record");
+        }
         if (!record.writer().equals(open.writer())
                 || open.version() <= 0
                 || open.version() > record.version()
@@ -253,10 +260,13 @@ public final class ReplicatedCopies implements StateHolder {
         return record;
     }
 
-    /// All records; those that this node read last if the primary spore does not answer at once.
+    /// All records, for display; those that this node read last if the primary spore does not answer at once.
     public Map<String, VolumeRecord> records() {
         try {
-            return records.all(Duration.ofSeconds(2)).records();
+            VolumeRecords.Listing all = records.all(Duration.ofSeconds(2));
+            Map<String, VolumeRecord> shown = new HashMap<>(all.records());
+            shown.putAll(all.undeployed());
+            return shown;
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Using the last known records: {0}", e.getMessage());
             return known;

@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.replicated;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,9 +73,36 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
         try {
             return identity.member(PeerId.parse(peer));
         } catch (IllegalArgumentException _) {
-            // Any standard member can write a record.
+            // A record can contain any text.
             return Optional.empty();
         }
+    }
+
+    boolean isOperator(String peer) {
+        return member(peer)
+                .filter(one -> !one.revoked() && one.access() == Access.FULL)
+                .isPresent();
+    }
+
+    /// Whether the volume's signed deployment may run on a node.
+    boolean selects(VolumeName name, String peer) {
+        return directive(name)
+                .flatMap(directive -> member(peer).filter(one -> selects(directive.selector(), one, roles(one))))
+                .isPresent();
+    }
+
+    private Collection<String> roles(Member member) {
+        return director.nodes().stream()
+                .filter(node -> node.peer().equals(member.peer().toString()))
+                .<Collection<String>>map(NodeReport::roles)
+                .findFirst()
+                .orElse(member.roles());
+    }
+
+    private static boolean selects(Directive.Selector selector, Member member, Collection<String> roles) {
+        return !member.revoked()
+                && member.access().compareTo(Access.STANDARD) >= 0
+                && selector.selects(roles, member.labels(), selector.least());
     }
 
     Set<String> reachable() {
@@ -95,9 +123,7 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
         Set<String> reachable = new HashSet<>();
         Set<String> eligible = new HashSet<>();
         for (NodeReport node : director.nodes()) {
-            Optional<Member> member = member(node.peer())
-                    .filter(one -> !one.revoked() && one.access().compareTo(Access.STANDARD) >= 0)
-                    .filter(one -> selector.selects(node.roles(), one.labels(), selector.least()));
+            Optional<Member> member = member(node.peer()).filter(one -> selects(selector, one, node.roles()));
             member.ifPresent(one -> zones.put(node.peer(), one.labels().getOrDefault(label, "")));
             if (node.alive() || node.peer().equals(self)) {
                 reachable.add(node.peer());

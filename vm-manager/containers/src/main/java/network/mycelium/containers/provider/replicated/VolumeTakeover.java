@@ -33,6 +33,11 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
         if (!holdsFence.getAsBoolean()) {
             throw waits("waits for its fencing lease");
         }
+        if (record.equals(VolumeRecords.UNTRUSTED)) {
+            throw waits(("the record of %s was signed by a node that the placement does not select;"
+                            + " `volume force %1$s NODE` continues with the copy that was written last")
+                    .formatted(name));
+        }
         boolean isNew = !record.exists();
         if (isNew) {
             requireNoData(name, record);

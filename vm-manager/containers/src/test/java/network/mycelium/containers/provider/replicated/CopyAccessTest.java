@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.replicated;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.mycelium.containers.core.Mirroring;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.Copy;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
@@ -21,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Who may write to a node's copy, and when the node drops it.
 class CopyAccessTest {
@@ -110,10 +116,11 @@ class CopyAccessTest {
 
     private CopyStore.Lease complete() throws IOException {
         CopyStore.Lease lease = birch.copies.store.receive(VOLUME, record(BYTES), birch.id.toString());
+        String writer = oak.id.toString();
         Copy.Session session = lease.copy.session();
-        session.apply(new Request.Open(VOLUME, 5, "oak", 1, BYTES, Request.Completeness.UNCHANGED));
+        session.apply(new Request.Open(VOLUME, 5, writer, 1, BYTES, Request.Completeness.UNCHANGED));
         session.apply(new Request.Write(0, new byte[] {1}, 7));
-        session.apply(new Request.Open(VOLUME, 5, "oak", 2, BYTES, Request.Completeness.COMPLETE));
+        session.apply(new Request.Open(VOLUME, 5, writer, 2, BYTES, Request.Completeness.COMPLETE));
         return lease;
     }
 
@@ -178,5 +185,85 @@ class CopyAccessTest {
                         .getFirst()
                         .problem())
                 .contains("is damaged");
+    }
+
+    /// Stores a record with the signature of a node.
+    private void sign(Node signer, VolumeRecord record) throws IOException {
+        cluster.loseRecords();
+        signer.copies.records.replace(VOLUME, VolumeRecord.NONE, record);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_member_outside_the_placement_neither_writes_nor_deletes_nor_gets_a_copy(boolean isDeployed)
+            throws IOException {
+        complete().close();
+        cedar.labels = Map.of();
+        cluster.isDeployed = isDeployed;
+        String outsider = cedar.id.toString();
+        String writer = oak.id.toString();
+        List<String> both = List.of(outsider, birch.id.toString());
+        for (VolumeRecord forged : List.of(
+                new VolumeRecord(9, BYTES, outsider, both, both, 0),
+                new VolumeRecord(9, BYTES, writer, List.of(writer), List.of(writer), 0),
+                new VolumeRecord(9, BYTES, writer, both, both, 0),
+                record(BYTES).force(outsider, BYTES, 9))) {
+            sign(cedar, forged);
+            assertThat(birch.copies.record(VOLUME)).isEqualTo(VolumeRecords.UNTRUSTED);
+            assertThat(ask(cedar, birch, open(VOLUME, 9, BYTES))).isInstanceOf(Reply.Failed.class);
+            assertThatThrownBy(() -> claim(birch)).hasMessageContaining("that the placement does not select");
+        }
+        assertThat(birch.copies.store.find(VOLUME).orElseThrow().state().version())
+                .isEqualTo(5);
+        assertThat(birch.local.names()).isEmpty();
+    }
+
+    private static VolumeRecord claim(Node node) throws Exception {
+        var volume = new Volume(
+                Volume.Kind.REPLICATED, "data", "/data", false, false, false, Optional.of(Mirroring.DEFAULT));
+        return new VolumeTakeover(node.copies, List::of)
+                .claim(VOLUME, volume, FirstContent.EXT4, () -> true)
+                .record();
+    }
+
+    @Test
+    void only_an_operator_removes_a_volume_or_chooses_a_copy() throws IOException {
+        complete().close();
+        VolumeRecord removal = record(BYTES).remove(9);
+        for (VolumeRecord order : List.of(removal, record(BYTES).force(oak.id.toString(), BYTES, 9))) {
+            sign(oak, order);
+            assertThat(birch.copies.record(VOLUME).version()).isZero();
+            assertThat(birch.copies.has(VOLUME)).isTrue();
+            assertThatThrownBy(() -> claim(birch)).hasMessageContaining("volume force");
+        }
+        cedar.access = Access.FULL;
+        cedar.labels = Map.of();
+        cedar.copies.replace(VOLUME, VolumeRecords.UNTRUSTED, removal);
+        assertThat(birch.copies.record(VOLUME)).isEqualTo(removal);
+        assertThat(birch.copies.has(VOLUME)).isFalse();
+    }
+
+    @Test
+    void an_unsigned_or_changed_record_and_that_of_another_volume_are_invalid() throws IOException {
+        complete().close();
+        oak.access = Access.FULL;
+        VolumeRecord removal = record(BYTES).remove(9);
+        oak.copies.replace("other_data", VolumeRecord.NONE, removal);
+        byte[] changed = new String(cluster.stored(VOLUME), ISO_8859_1)
+                .replace(":5,", ":9,")
+                .getBytes(ISO_8859_1);
+        for (byte[] value : List.of(removal.text().getBytes(ISO_8859_1), changed, cluster.stored("other_data"))) {
+            cluster.overwrite(VOLUME, value);
+            assertThatThrownBy(() -> birch.copies.record(VOLUME)).hasMessageContaining("db_data is invalid");
+        }
+        assertThat(birch.copies.has(VOLUME)).isTrue();
+    }
+
+    @Test
+    void a_copy_trusts_its_last_writer_after_the_placement_has_changed() throws IOException {
+        complete().close();
+        oak.labels = Map.of();
+        assertThat(birch.copies.record(VOLUME)).isEqualTo(record(BYTES));
+        assertThat(cedar.copies.record(VOLUME)).isEqualTo(VolumeRecords.UNTRUSTED);
     }
 }

@@ -19,6 +19,7 @@ import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
 import network.mycelium.containers.secrets.Tool;
 import network.mycelium.containers.volumes.Encryption;
+import network.mycelium.node.command.Access;
 import network.mycelium.node.health.HealthCheck;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -180,6 +181,7 @@ class ReplicatedVolumesTest {
         birch.connect(true);
         assertThatThrownBy(birch::tryAttach).hasMessageStartingWith("waits for oak, where db_data is in sync");
 
+        birch.access = Access.FULL;
         birch.copies.replace(VOLUME, cluster.record(), cluster.record().force(birch.id.toString(), 1L << 30, 1_000));
         try (AttachedVolumes attached = birch.attach()) {
             assertThat(in(attached, "cat file")).isEqualTo("all");
@@ -222,6 +224,7 @@ class ReplicatedVolumesTest {
         Files.writeString(oak.local.open(VOLUME, Optional.empty()).resolve("file"), "local");
         oak.local.close(VOLUME);
         assertThatThrownBy(oak::tryAttach).hasMessageStartingWith("db_data has data on oak");
+        oak.access = Access.FULL;
         oak.copies.replace(VOLUME, VolumeRecord.NONE, VolumeRecord.NONE.force(oak.id.toString(), 16 << 20, 1_000));
         try (AttachedVolumes attached = oak.attach()) {
             assertThat(in(attached, "cat file")).isEqualTo("local");

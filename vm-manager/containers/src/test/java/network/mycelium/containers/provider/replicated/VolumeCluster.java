@@ -25,6 +25,8 @@ import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.libp2p.provider.NodeEnvelopes;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import network.mycelium.simulation.host.MemoryHost;
@@ -36,6 +38,9 @@ import org.awaitility.Awaitility;
 /// Nodes with real copies and mounts, on a network and a primary spore in memory. Mounting requires root.
 final class VolumeCluster implements AutoCloseable {
     static final String VOLUME = "db_data";
+    private static final String KEYS = "containers/replicated/";
+    /// What the deployment selects.
+    private static final Map<String, String> STORAGE = Map.of("use", "storage");
 
     final class Node {
         final String name;
@@ -50,17 +55,23 @@ final class VolumeCluster implements AutoCloseable {
         volatile List<PeerId> formerKeys = List.of();
         volatile boolean holdsFence;
         volatile Access access = Access.STANDARD;
+        volatile Map<String, String> labels = STORAGE;
 
         Node(String name, Path home) throws IOException {
             this.name = name;
-            byte[] key = new byte[38];
-            System.arraycopy(new byte[] {0, 36, 8, 1, 18, 32, (byte) (nodes.size() + 1)}, 0, key, 0, 7);
-            id = PeerId.parse(key);
+            byte[] key = new byte[32];
+            key[0] = (byte) (nodes.size() + 1);
+            var envelopes = new NodeEnvelopes(new NodeKey(key));
+            id = envelopes.self();
             host = network.host(id);
             local = new VolumeStore(home.resolve("volumes"), 0);
             runtime = home.resolve("run");
             copies = new ReplicatedCopies(
-                    home, local, () -> isUp ? spore : null, new StorageNodes(director, identity, id.toString()));
+                    home,
+                    local,
+                    () -> isUp ? spore : null,
+                    envelopes,
+                    new StorageNodes(director, identity, id.toString()));
             streams = new CopyStreams(copies, identity);
             host.handle(MirrorCodec.PROTOCOL, streams);
             volumes = new ReplicatedVolumes(
@@ -100,12 +111,13 @@ final class VolumeCluster implements AutoCloseable {
         }
 
         private Member member() {
-            return new Member(id, name, access, List.of(), Map.of(), id, Instant.EPOCH, Instant.MAX, false, formerKeys);
+            return new Member(id, name, access, List.of(), labels, id, Instant.EPOCH, Instant.MAX, false, formerKeys);
         }
     }
 
     final List<Node> nodes = new CopyOnWriteArrayList<>();
     final Sealed sealed = new Sealed();
+    volatile boolean isDeployed = true;
     private final MemoryNetwork network = new MemoryNetwork(
             1, new MemoryNetwork.Conditions(Duration.ZERO, Duration.ZERO, 0, 4_000_000_000L, Duration.ofSeconds(2)));
     private final Map<String, KeyValue> keys = new HashMap<>();
@@ -126,7 +138,7 @@ final class VolumeCluster implements AutoCloseable {
     private final Director director = Fakes.of(
             Director.class,
             Map.of(
-                    "directives", _ -> List.of(directive()),
+                    "directives", _ -> isDeployed ? List.of(directive()) : List.of(),
                     "nodes",
                             _ -> nodes.stream()
                                     .map(node -> new NodeReport(
@@ -159,7 +171,15 @@ final class VolumeCluster implements AutoCloseable {
 
     private Directive directive() {
         return new Directive(
-                        "containers", "", Directive.Selector.EVERY, 1, 0, Optional.empty(), Instant.MAX, 0, List.of())
+                        "containers",
+                        "",
+                        new Directive.Selector(List.of(), STORAGE),
+                        1,
+                        0,
+                        Optional.empty(),
+                        Instant.MAX,
+                        0,
+                        List.of())
                 .set(Directed.settings(document))
                 .of("db", Directive.Needs.NONE, Directive.Spread.NODES, List.of());
     }
@@ -182,9 +202,24 @@ final class VolumeCluster implements AutoCloseable {
         keys.clear();
     }
 
-    VolumeRecord record() {
-        return VolumeRecord.parse(
-                get("containers/replicated/" + VOLUME).orElseThrow().text());
+    /// As any standard member can.
+    synchronized void overwrite(String volume, byte[] value) {
+        revision++;
+        keys.put(KEYS + volume, new KeyValue(KEYS + volume, value, revision, revision, 0));
+    }
+
+    byte[] stored(String volume) {
+        return get(KEYS + volume).orElseThrow().value();
+    }
+
+    VolumeRecord record() throws IOException {
+        return nodes.stream()
+                .filter(node -> node.isUp)
+                .findFirst()
+                .orElseThrow()
+                .copies
+                .records
+                .get(VOLUME);
     }
 
     @Override
