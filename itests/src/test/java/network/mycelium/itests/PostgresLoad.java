@@ -1,9 +1,12 @@
 package network.mycelium.itests;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +16,8 @@ import network.mycelium.testkit.hosts.Host;
 
 /// Commits one row after the other with psql, and remembers those that the server acknowledged.
 final class PostgresLoad implements AutoCloseable {
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
     private final InetSocketAddress server;
     private final Set<String> committed = ConcurrentHashMap.newKeySet();
     private final Thread thread;
@@ -24,7 +29,9 @@ final class PostgresLoad implements AutoCloseable {
     PostgresLoad(Host host, InetSocketAddress server) throws IOException {
         this.host = host;
         this.server = server;
-        query("create table if not exists numbers (n bigint primary key, filler text)");
+        await().atMost(LONGEST)
+                .until(() -> query("create table if not exists numbers (n bigint primary key, filler text); select 1")
+                        .contains("1"));
         this.thread = Thread.ofPlatform().daemon().start(this::run);
     }
 
@@ -43,8 +50,8 @@ final class PostgresLoad implements AutoCloseable {
     }
 
     private List<String> psql(String... more) {
-        String target =
-                "host=%s port=%d user=postgres connect_timeout=5".formatted(server.getHostString(), server.getPort());
+        String target = "host=%s port=%d user=postgres password=change-me connect_timeout=5"
+                .formatted(server.getHostString(), server.getPort());
         return Stream.concat(Stream.of("psql", "-qAtX", "-v", "ON_ERROR_STOP=1", target), Stream.of(more))
                 .toList();
     }
@@ -84,12 +91,19 @@ final class PostgresLoad implements AutoCloseable {
         }
     }
 
-    Set<String> committed() {
-        return Set.copyOf(committed);
+    void awaitCommits(int more) {
+        int before = committed.size();
+        await().atMost(LONGEST).until(() -> committed.size() >= before + more);
     }
 
-    int count() {
-        return committed.size();
+    /// The acknowledged rows that the server lacks.
+    Set<String> missing() {
+        Set<String> missing = new HashSet<>(committed);
+        await().atMost(LONGEST)
+                .until(() -> query("select n from numbers"), rows -> !rows.isEmpty())
+                .lines()
+                .forEach(missing::remove);
+        return missing;
     }
 
     @Override
