@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.jar.JarFile;
 import network.mycelium.testkit.LiveFiles;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.NodeProcess.Answer;
@@ -195,7 +196,7 @@ class NetworkOrdersIT {
                 all.get(0),
                 TestBundle.named("test.spare", "1.0.0").component("spare").file("data", TestBundle.noise(300_000, 5)));
         List<NodeProcess> left = all.subList(1, 4);
-        await().atMost(SOON).until(() -> copies(left, 300_000) >= 1);
+        await().atMost(SOON).until(() -> copies(left, "test.spare") >= 1);
         for (NodeProcess node : left) {
             awaitOffered(node, "spare");
         }
@@ -221,15 +222,17 @@ class NetworkOrdersIT {
         return runners;
     }
 
-    private static long copies(List<NodeProcess> all, long size) throws Exception {
+    private static long copies(List<NodeProcess> all, String symbolicName) throws Exception {
         long copies = 0;
         for (NodeProcess node : all) {
-            copies += LiveFiles.under(node.home.resolve("cache"), 10).stream()
-                    // What still comes may be as long already.
-                    .filter(file -> !file.toString().contains("/partial/"))
-                    .filter(file ->
-                            file.toFile().length() > size && file.toFile().length() < 2 * size)
-                    .count();
+            for (Path file : LiveFiles.under(node.home.resolve("cache/bundles"), 1)) {
+                if (file.toString().endsWith(".jar")) {
+                    try (var jar = new JarFile(file.toFile())) {
+                        String name = jar.getManifest().getMainAttributes().getValue("Bundle-SymbolicName");
+                        copies += symbolicName.equals(name) ? 1 : 0;
+                    }
+                }
+            }
         }
         return copies;
     }
