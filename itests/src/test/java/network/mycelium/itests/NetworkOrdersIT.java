@@ -225,8 +225,8 @@ class NetworkOrdersIT {
     private static long copies(List<NodeProcess> all, String symbolicName) throws Exception {
         long copies = 0;
         for (NodeProcess node : all) {
-            for (Path file : LiveFiles.under(node.home.resolve("cache/bundles"), 1)) {
-                if (file.toString().endsWith(".jar")) {
+            for (Path file : LiveFiles.under(node.home.resolve("cache"), 2)) {
+                if (file.getParent().endsWith("bundles") && file.toString().endsWith(".jar")) {
                     try (var jar = new JarFile(file.toFile())) {
                         String name = jar.getManifest().getMainAttributes().getValue("Bundle-SymbolicName");
                         copies += symbolicName.equals(name) ? 1 : 0;
