@@ -118,13 +118,17 @@ class KubernetesPageIT {
                 .contains("exceeded quota: pods");
     }
 
-    /// The page's host name exists nowhere, so the laptop uses the node's address.
+    /// The page's host name exists nowhere, so the file gets the node's address. kubectl's `--server` would also drop
+    /// the name that it expects in the certificate.
     private long podsSeenFrom(Host laptop, Host node) throws IOException {
+        Path kubeconfig = reader.directory.resolve("ash.kubeconfig");
+        Files.writeString(kubeconfig, Files.readString(kubeconfig).replace("ash.example.org", node.address()));
         return laptop.run(
+                        "env",
+                        "-i",
                         KubernetesPrograms.path(KUBECTL).toString(),
-                        "--kubeconfig=" + reader.directory.resolve("ash.kubeconfig"),
+                        "--kubeconfig=" + kubeconfig,
                         "--cache-dir=" + temp.resolve("cache"),
-                        "--server=https://%s:6443".formatted(node.address()),
                         "get",
                         "pods",
                         "-o=name")
