@@ -236,8 +236,12 @@ public final class ObjectApi {
     private void requireWritable(Kind kind) {
         store.requireComplete(kind);
         if (kind.treatment() == Kind.Treatment.DERIVED) {
+            String instead = kind == Kind.NODE
+                    ? ". Use `mycelium network label` to label a node, and `mycelium node maintenance` to drain it"
+                    : "";
             throw StatusException.methodNotAllowed(
-                    "%s are read-only: Mycelium derives them from the state of the network".formatted(kind.resource()));
+                    "%s are read-only: Mycelium derives them from the state of the network%s"
+                            .formatted(kind.resource(), instead));
         }
     }
 

@@ -146,6 +146,8 @@ public final class ApiServer implements HttpsServers.Handler {
                     200,
                     Discovery.AGGREGATED,
                     Discovery.aggregated(path.equals("/api")).toBytes());
+        } else if (path.equals(Discovery.CUSTOM_RESOURCES) && !request.flag("watch")) {
+            request.send(200, Discovery.noCustomResources());
         } else if (path.chars().filter(c -> c == '/').count() <= 3) {
             Optional<JsonObject> document = Discovery.at(path);
             if (document.isPresent()) {

@@ -48,6 +48,9 @@ final class Discovery {
         }
     }
 
+    /// Clients list these when they meet an unknown kind. After a 404, they would report that instead of the kind.
+    static final String CUSTOM_RESOURCES = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+
     private static final List<Resource> RESOURCES = resources();
 
     private Discovery() {}
@@ -107,6 +110,18 @@ final class Discovery {
                 "goVersion", "",
                 "compiler", "javac",
                 "platform", "linux/" + architecture);
+    }
+
+    static JsonObject noCustomResources() {
+        return object(
+                "apiVersion",
+                "apiextensions.k8s.io/v1",
+                "kind",
+                "CustomResourceDefinitionList",
+                "metadata",
+                JsonObject.EMPTY,
+                "items",
+                List.of());
     }
 
     /// The plain document of a path.

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -82,6 +83,27 @@ class ApiServerTest {
         assertThat(kubectl.run("get", "cm").ok().out()).startsWith("NAME").contains("\na");
         kubectl.run("delete", "cm", "a").ok();
         assertThat(kubectl.run("get", "cm", "a").err()).contains("(NotFound): configmaps \"a\" not found");
+    }
+
+    @Test
+    void kubectl_names_an_unknown_kind_of_a_served_group() throws Exception {
+        Path file = Files.writeString(
+                temp.resolve("v.yaml"), "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: a}\n");
+
+        assertThat(server.program("kubectl-1.34")
+                        .run("apply", "-f", file.toString())
+                        .err())
+                .contains("no matches for kind \"PersistentVolume\"");
+    }
+
+    @Test
+    void a_write_to_a_node_names_the_commands_to_use() throws Exception {
+        Path file = Files.writeString(temp.resolve("n.yaml"), "apiVersion: v1\nkind: Node\nmetadata: {name: a}\n");
+
+        assertThat(server.program("kubectl-1.34")
+                        .run("create", "-f", file.toString())
+                        .err())
+                .contains("mycelium network label", "mycelium node maintenance");
     }
 
     @Test
