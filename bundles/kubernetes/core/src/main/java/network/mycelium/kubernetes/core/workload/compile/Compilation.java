@@ -48,6 +48,15 @@ record Compilation(
         return workload.podPath() + "." + field;
     }
 
+    /// Refuses a number above a native limit, whose own error would name the native field.
+    ///
+    /// @param path of `object`
+    void limit(JsonObject object, String path, String field, long most) {
+        if (object.number(field) > most) {
+            findings.refuse(path + "." + field, "Mycelium supports at most " + most);
+        }
+    }
+
     /// The init containers, then the containers.
     List<Container> containers() {
         List<Container> all = new ArrayList<>();

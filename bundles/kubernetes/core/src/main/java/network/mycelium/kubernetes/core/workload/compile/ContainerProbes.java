@@ -12,6 +12,8 @@ record ContainerProbes(Compilation compilation, Compilation.Container container)
     private static final long USUAL_FAILURES = 3;
     private static final long USUAL_DEADLINE = 600;
     private static final long LONGEST_START = 86_400;
+    private static final long MOST_SECONDS = 3_600;
+    private static final long MOST_FAILURES = 1_000;
 
     /// The native field `probes`. An empty one disables the image's health check, as Kubernetes does.
     JsonObject compile() {
@@ -32,7 +34,11 @@ record ContainerProbes(Compilation compilation, Compilation.Container container)
             return null;
         }
         JsonObject probe = container.spec().child(field);
-        return check(probe, container.path() + "." + field)
+        String path = container.path() + "." + field;
+        compilation.limit(probe, path, "periodSeconds", MOST_SECONDS);
+        compilation.limit(probe, path, "timeoutSeconds", MOST_SECONDS);
+        compilation.limit(probe, path, "failureThreshold", MOST_FAILURES);
+        return check(probe, path)
                 .with("intervalSeconds", Workload.number(probe, "periodSeconds", USUAL_PERIOD))
                 .with("timeoutSeconds", Workload.number(probe, "timeoutSeconds", 1))
                 .with("failures", Workload.number(probe, "failureThreshold", USUAL_FAILURES))
@@ -58,8 +64,14 @@ record ContainerProbes(Compilation compilation, Compilation.Container container)
         if (port == null) {
             compilation.findings().refuse("%s.%s.port".formatted(path, type), "the container has no port of this name");
         }
-        boolean isHttp = type.equals("httpGet") && !probe.text(type, "scheme").equals("HTTPS");
+        boolean isHttp = type.equals("httpGet") && !probe.text(type, "scheme").equals("HTTPS") && !needsHeaders(probe);
         return object(
                 "port", port, "path", isHttp ? "/" + probe.text(type, "path").replaceFirst("^/", "") : null);
+    }
+
+    /// A healthy server may reject a request without these headers, and the probe would then restart it for ever.
+    private static boolean needsHeaders(JsonObject probe) {
+        return probe.children("httpGet", "httpHeaders").stream()
+                .anyMatch(header -> header.text("name").matches("(?i)host|authorization"));
     }
 }

@@ -4,8 +4,10 @@ import static network.mycelium.kubernetes.core.object.JsonObject.object;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.schema.type.Quantity;
+import network.mycelium.kubernetes.core.workload.field.Findings;
 
 /// The requests and limits of a container.
 public final class ContainerResources {
@@ -33,6 +35,19 @@ public final class ContainerResources {
         return amount.divide(unit, 0, RoundingMode.CEILING)
                 .min(BigDecimal.valueOf(Long.MAX_VALUE))
                 .longValue();
+    }
+
+    /// Warns of memory such as `512m` or `512`, whose unit is almost certainly a mistake.
+    static void review(Compilation.Container container, Findings findings) {
+        for (String side : List.of("limits", "requests")) {
+            BigDecimal bytes = quantity(container.spec(), "resources", side, "memory");
+            if (bytes.signum() > 0 && bytes.compareTo(MIB) < 0) {
+                findings.warn(
+                        "%s.resources.%s.memory".formatted(container.path(), side),
+                        "this is %s bytes. The suffix for mebibytes is Mi"
+                                .formatted(bytes.stripTrailingZeros().toPlainString()));
+            }
+        }
     }
 
     /// The native field `resources`.

@@ -4,6 +4,7 @@ import static network.mycelium.kubernetes.core.object.JsonObject.object;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.LabelSelector;
@@ -12,6 +13,11 @@ import network.mycelium.kubernetes.core.object.LabelSelector;
 record PodPlacement(Compilation compilation) {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String HOSTNAME = "kubernetes.io/hostname";
+    private static final String ROLE = "node-role.kubernetes.io/";
+    private static final String OS = "(beta\\.)?kubernetes\\.io/os";
+    private static final String ARCH = "(beta\\.)?kubernetes\\.io/arch";
+    /// Nodes show these roles as labels. Any other key with that prefix may be a member's own label.
+    private static final Set<String> ROLES = Set.of("sclerotium", "rhizomorph", "hypha");
 
     JsonObject compile() {
         Map<String, String> labels = new TreeMap<>();
@@ -23,20 +29,39 @@ record PodPlacement(Compilation compilation) {
             if (terms.size() > 1
                     || term.has("matchFields")
                     || expressions.isEmpty()
-                    || !expressions.stream()
-                            .allMatch(each -> each.text("operator").equals("In")
-                                    && each.list("values").size() == 1)) {
+                    || !expressions.stream().allMatch(each -> admitsLinux(each) || isSelector(each))) {
                 compilation
                         .findings()
                         .refuse(
                                 compilation.path(field),
                                 "Mycelium supports one term, whose expressions each use In with one value");
             } else {
-                expressions.forEach(
-                        each -> select(each.text("key"), each.texts("values").getFirst(), field, labels));
+                expressions.stream()
+                        .filter(each -> !admitsLinux(each))
+                        .forEach(each ->
+                                select(each.text("key"), each.texts("values").getFirst(), field, labels));
             }
         }
-        return apart(object("labels", labels));
+        List<String> roles = ROLES.stream()
+                .filter(role -> "true".equals(labels.get(ROLE + role)))
+                .toList();
+        roles.forEach(role -> labels.remove(ROLE + role));
+        if (roles.size() > 1) {
+            compilation.findings().refuse(compilation.path("nodeSelector"), "Mycelium selects by one role at most");
+        }
+        return apart(object("labels", labels, "roles", roles.isEmpty() ? null : roles));
+    }
+
+    /// Such an expression matches every node.
+    private static boolean admitsLinux(JsonObject expression) {
+        boolean listsLinux = expression.texts("values").contains("linux");
+        return expression.text("key").matches(OS) && expression.text("operator").equals(listsLinux ? "In" : "NotIn");
+    }
+
+    private static boolean isSelector(JsonObject expression) {
+        int values = expression.list("values").size();
+        return expression.text("operator").equals("In")
+                && (values == 1 || values > 1 && expression.text("key").matches(ARCH));
     }
 
     private void select(String key, String value, String field, Map<String, String> labels) {
@@ -44,10 +69,13 @@ record PodPlacement(Compilation compilation) {
         if (key.equals(HOSTNAME)) {
             compilation
                     .findings()
-                    .refuse(path, "Mycelium does not select by %s. Give the node a label of its own".formatted(key));
-        } else if (key.matches("(beta\\.)?kubernetes\\.io/arch")) {
+                    .refuse(
+                            path,
+                            "Mycelium does not select by %s. Run `mycelium network label NODE KEY=VALUE`, and select that label"
+                                    .formatted(key));
+        } else if (key.matches(ARCH)) {
             compilation.findings().warn(path, key + " is ignored by Mycelium");
-        } else if (!(key.matches("(beta\\.)?kubernetes\\.io/os") && value.equals("linux"))
+        } else if (!(key.matches(OS) && value.equals("linux"))
                 && !labels.computeIfAbsent(key, _ -> value).equals(value)) {
             compilation.findings().refuse(path, "no node has two values for the label " + key);
         }

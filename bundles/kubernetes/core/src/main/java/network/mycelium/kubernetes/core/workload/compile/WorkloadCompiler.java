@@ -21,6 +21,7 @@ final class WorkloadCompiler {
     private static final String TEMPLATE_VARIABLE = "MYCELIUM_TEMPLATE";
 
     private static final long USUAL_GRACE = 30;
+    private static final long LONGEST_GRACE = 3_600;
     private static final long USUAL_RETRIES = 6;
     private static final long MOST_RETRIES = 100;
     private static final long USUAL_WAVE = 25;
@@ -45,6 +46,7 @@ final class WorkloadCompiler {
     CompiledObject compile() {
         FieldTable.review(workload.kind(), workload.object(), findings);
         Map<String, Object> fields = new HashMap<>();
+        compilation.limit(compilation.pod(), workload.podPath(), "terminationGracePeriodSeconds", LONGEST_GRACE);
         addContainers(fields);
         fields.put("environment", object(TEMPLATE_VARIABLE, compilation.hash()));
         fields.put("labels", workload.labels());
@@ -98,6 +100,7 @@ final class WorkloadCompiler {
     private JsonObject program(Compilation.Container container) {
         JsonObject spec = container.spec();
         new ContainerVariables(compilation, container).compile();
+        ContainerResources.review(container, findings);
         return object(
                 "image", spec.text("image"),
                 "command", spec.get("command"),
