@@ -133,7 +133,9 @@ public final class ObjectApi {
     }
 
     public Deleted delete(ObjectKey key, DeleteOptions options) {
-        requireWritable(key.kind());
+        if (key.kind() != Kind.REPLICA_SET || hasDeployment(key)) {
+            requireWritable(key.kind());
+        }
         return retrying(() -> {
             JsonObject stored = require(key);
             policy.admitDeletion(stored, store);
@@ -142,6 +144,15 @@ public final class ObjectApi {
             JsonObject result = save(key, marked, stored, options.dryRun());
             return new Deleted(gone ? stored : result, gone);
         });
+    }
+
+    /// `kubectl delete all` deletes each ReplicaSet right after its Deployment, which must not fail.
+    private boolean hasDeployment(ObjectKey replicaSet) {
+        return store.get(replicaSet).stream()
+                .flatMap(stored -> Metadata.owners(stored).stream())
+                .flatMap(owner ->
+                        store.get(new ObjectKey(Kind.DEPLOYMENT, replicaSet.namespace(), owner.text("name"))).stream())
+                .anyMatch(deployment -> !Metadata.isTerminating(deployment));
     }
 
     private JsonObject insert(ObjectKey key, JsonObject given, WriteOptions options) {

@@ -133,7 +133,8 @@ public final class StatusException extends RuntimeException {
                 "reason",
                 reason.isEmpty() ? null : reason,
                 "details",
-                details.isEmpty() ? null : details,
+                // kubectl debug reads the details of any 404, and crashes if there are none.
+                details.isEmpty() && code != 404 ? null : details,
                 "code",
                 code);
     }

@@ -1,5 +1,6 @@
 package network.mycelium.kubernetes.provider.workload;
 
+import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import network.mycelium.testkit.kubernetes.Kubectl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +87,19 @@ class WorkloadClientsTest {
         assertThat(images()).contains("nginx:1.16.0");
         run(helm, "uninstall a --wait");
         assertThat(server.store.list(Kind.DEPLOYMENT, "")).isEmpty();
+    }
+
+    @Test
+    void kubectl_reports_that_debug_is_absent_and_deletes_all() throws Exception {
+        Kubectl kubectl = server.program("kubectl-1.34");
+        run(kubectl, "create deployment web --image nginx");
+        run(kubectl, "rollout status deployment/web --timeout=60s");
+        String pod = instance(Kind.DEPLOYMENT, "web") + "-1";
+
+        assertThat(kubectl.run("debug", pod, "--image=busybox").err()).contains("ephemeral containers are disabled");
+        assertThat(kubectl.run("delete", "replicasets", "--all").err()).contains("read-only");
+        run(kubectl, "delete all -l app=web --timeout=60s");
+        assertThat(server.store.list(Kind.REPLICA_SET, "")).isEmpty();
     }
 
     @ParameterizedTest
