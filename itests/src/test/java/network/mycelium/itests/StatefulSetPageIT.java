@@ -47,8 +47,8 @@ class StatefulSetPageIT {
             KubernetesPages.importImage(network, ContainerNetwork.image("postgres"), "postgres:15");
             reader.save(PAGE, "postgres.yaml");
             reader.connect();
-            reader.follow(blocks.get(0));
             network.awaitVoters(3);
+            reader.follow(blocks.get(0));
             awaitCopies();
             if (pod("spec.nodeName").equals("founder")) {
                 founder.send("node", "maintenance", "30").ok();
