@@ -38,6 +38,10 @@ class WorkloadStatusTest {
         return pod().children("status", "containerStatuses").getFirst().child("state", "waiting");
     }
 
+    private String lastEnd() {
+        return pod().children("status", "containerStatuses").getFirst().text("lastState", "terminated", "finishedAt");
+    }
+
     private String source(Kind kind, String name) {
         return cluster.signed(kind, name).children("volumes").getFirst().text("source");
     }
@@ -105,8 +109,10 @@ class WorkloadStatusTest {
         assertThat(waiting().text("reason")).isEqualTo("ErrImagePull");
         deploy("", "image: broken");
         assertThat(waiting().text("reason")).isEqualTo("CrashLoopBackOff");
+        String ended = lastEnd();
         cluster.now = cluster.now.plusSeconds(600);
         cluster.pass();
+        assertThat(lastEnd()).isNotEmpty().isEqualTo(ended);
         assertThat(condition(cluster.get(Kind.DEPLOYMENT, "web"), "Progressing").text("message"))
                 .contains("timed out");
 

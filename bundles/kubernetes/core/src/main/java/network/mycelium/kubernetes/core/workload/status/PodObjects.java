@@ -168,16 +168,18 @@ public final class PodObjects {
                     now,
                     "lastState",
                     counts && pod.restarts() > 0 && pod.exitCode().isPresent() && !pod.hasEnded()
-                            ? object(
-                                    "terminated",
-                                    object(
-                                            "exitCode",
-                                            pod.exitCode().getAsInt(),
-                                            "reason",
-                                            pod.exitCode().getAsInt() == 0 ? "Completed" : "Error"))
+                            ? lastState(earlier, pod.exitCode().getAsInt())
                             : JsonObject.EMPTY));
         }
         return statuses.isEmpty() ? null : statuses;
+    }
+
+    /// The run before the last restart. Nodes report no times, so these are when the change was first seen.
+    private JsonObject lastState(JsonObject earlier, int exitCode) {
+        JsonObject known = earlier.number("restartCount") == pod.restarts() && earlier.has("lastState", "terminated")
+                ? object("state", earlier.child("lastState"))
+                : earlier;
+        return terminated(known, exitCode, exitCode == 0 ? "Completed" : "Error", "");
     }
 
     private JsonObject state(JsonObject earlier, boolean holdsUp) {
