@@ -355,7 +355,7 @@ public final class VolumeWriter {
     /// Stops the writer. Its copy stays in sync, until the next writer finds that it does not follow.
     public void diskFailed(IOException cause) {
         hasDiskFailed |= failure.isEmpty();
-        stop("the copy on this node failed: " + cause.getMessage());
+        stop("the copy on this node failed: " + (cause.getMessage() == null ? cause : cause.getMessage()));
     }
 
     /// Whether the writer stopped because of this node's disk, so that another node should take over.
