@@ -14,6 +14,7 @@ import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Resource;

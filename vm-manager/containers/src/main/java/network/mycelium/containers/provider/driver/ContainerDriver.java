@@ -26,6 +26,7 @@ import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.network.bridge.Attachment;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.replicated.AttachedVolumes;
 import network.mycelium.containers.provider.replicated.ReplicatedVolumes;
 import network.mycelium.containers.provider.secret.GivenValues;

@@ -14,6 +14,7 @@ import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.driver.Task;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
+import network.mycelium.containers.provider.WaitingException;
 
 /// The task drivers of other bundles, and their tasks. Thread-safe.
 public final class ExternalDrivers {

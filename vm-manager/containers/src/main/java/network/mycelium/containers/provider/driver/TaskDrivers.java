@@ -12,6 +12,7 @@ import network.mycelium.containers.driver.TaskDriver;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.secret.GivenValues;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;

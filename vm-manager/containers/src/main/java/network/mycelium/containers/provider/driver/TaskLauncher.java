@@ -4,6 +4,7 @@ import java.util.List;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.runtime.Container;
 
 /// Starts each replica with the driver that its deployment names. Thread-safe.

@@ -22,6 +22,7 @@ import network.mycelium.containers.machines.qemu.Machine;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.machine.Endophyte;
 import network.mycelium.containers.provider.machine.Endophytes;

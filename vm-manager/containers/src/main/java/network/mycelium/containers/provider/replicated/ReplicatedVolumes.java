@@ -27,7 +27,7 @@ import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.CopyNodes;
 import network.mycelium.containers.core.mirror.VolumeWriter;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.driver.WaitingException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.provider.volume.Volumes;

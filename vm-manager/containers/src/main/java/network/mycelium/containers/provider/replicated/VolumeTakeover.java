@@ -14,7 +14,7 @@ import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.UnfitException;
-import network.mycelium.containers.provider.driver.WaitingException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.volumes.VolumeImage;
 
 /// Makes this node the writer of a volume, or finds what it has to wait for.

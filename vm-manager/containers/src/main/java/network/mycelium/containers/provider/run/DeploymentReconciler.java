@@ -14,9 +14,9 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.driver.Specs;
 import network.mycelium.containers.provider.driver.TaskLauncher;
-import network.mycelium.containers.provider.driver.WaitingException;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.support.rate.Backoff;
 

@@ -39,7 +39,7 @@ import org.osgi.service.component.annotations.Reference;
         service = {PinnedVolumes.class, StateHolder.class, HealthCheck.class},
         immediate = true)
 public final class PinnedVolumes implements StateHolder, HealthCheck {
-    static final String KIND = "volume";
+    public static final String KIND = "volume";
 
     private static final Logger LOG = System.getLogger(PinnedVolumes.class.getName());
     private static final Duration FRESH = Duration.ofSeconds(3);
@@ -150,7 +150,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
     }
 
     /// The deployment of that name, also if it is scaled to 0.
-    Optional<Deployment> deployed(String instance) {
+    public Optional<Deployment> deployed(String instance) {
         return director.directives().stream()
                 .flatMap(one -> Stream.concat(Stream.of(one), Ordinals.expand(one).stream()))
                 .filter(one -> one.instance().equals(instance))
@@ -159,7 +159,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
     }
 
     /// The deployments of a namespace that mount shared volumes.
-    List<Deployment> sharing(String namespace) {
+    public List<Deployment> sharing(String namespace) {
         return director.directives().stream()
                 .filter(one -> one.spread().layout() == ReplicaLayout.TOGETHER)
                 .flatMap(one -> deployment(one).stream())

@@ -18,7 +18,7 @@ import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// Exports volumes to tar files, and imports them.
-record VolumeArchives(VolumeStore store, SealedStatements sealed) {
+public record VolumeArchives(VolumeStore store, SealedStatements sealed) {
     /// No document can name a volume so.
     private static final String INCOMING = "~import";
 
@@ -29,12 +29,12 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
     }
 
     /// The file is not encrypted, and only its owner can read it.
-    void export(VolumeName name, boolean encrypted, Path file) throws IOException {
+    public void export(VolumeName name, boolean encrypted, Path file) throws IOException {
         export(name, name.toString(), encrypted, file);
     }
 
     /// @param stored the name of its content in the store
-    void export(VolumeName name, String stored, boolean encrypted, Path file) throws IOException {
+    public void export(VolumeName name, String stored, boolean encrypted, Path file) throws IOException {
         Optional<byte[]> key = key(name, encrypted);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(file + " exists. Remove it, or name another file.");
@@ -57,7 +57,7 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
     }
 
     /// Adds an archive of an unused volume to IPFS. That of an encrypted volume is encrypted.
-    Cid save(VolumeName name, String stored, boolean encrypted, ContentStore contents) throws IOException {
+    public Cid save(VolumeName name, String stored, boolean encrypted, ContentStore contents) throws IOException {
         Optional<byte[]> key = key(name, encrypted);
         Path data = store.open(stored, key);
         try (InputStream archive = Archive.of(data, key)) {
@@ -71,12 +71,12 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
     ///
     /// @param isSealed whether it is encrypted with the volume's key
     /// @param expected what it should have been, for an error
-    record Source(Content content, boolean isSealed, String label, String expected) {
-        interface Content {
+    public record Source(Content content, boolean isSealed, String label, String expected) {
+        public interface Content {
             InputStream open() throws IOException;
         }
 
-        static Source of(Path file) throws IOException {
+        public static Source of(Path file) throws IOException {
             if (!Files.isRegularFile(file)) {
                 throw new IOException("There is no file " + file);
             }
@@ -88,14 +88,15 @@ record VolumeArchives(VolumeStore store, SealedStatements sealed) {
     ///
     /// @param old the volume that has the name now
     /// @return the name under which that is kept
-    Optional<String> load(VolumeName name, boolean encrypted, Optional<VolumeInfo> old, Path file) throws IOException {
+    public Optional<String> load(VolumeName name, boolean encrypted, Optional<VolumeInfo> old, Path file)
+            throws IOException {
         Source source = Source.of(file);
         long needed = Math.max(old.map(VolumeInfo::capacity).orElse(0L), 2 * Files.size(file));
         return load(name, encrypted, old, source, needed, false);
     }
 
     /// @param isExact whether the volume gets the needed size even if the usual one is larger
-    Optional<String> load(
+    public Optional<String> load(
             VolumeName name, boolean encrypted, Optional<VolumeInfo> old, Source source, long needed, boolean isExact)
             throws IOException {
         Optional<byte[]> key = key(name, encrypted);

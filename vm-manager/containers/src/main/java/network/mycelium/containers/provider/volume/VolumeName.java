@@ -24,7 +24,7 @@ public record VolumeName(String instance, String source) {
     }
 
     /// The namespace that shares it; empty if it belongs to one instance.
-    Optional<String> sharedIn() {
+    public Optional<String> sharedIn() {
         String namespace = instance.split("\\.", 2)[0];
         return instance.equals(Volume.sharedOwner(namespace)) ? Optional.of(namespace) : Optional.empty();
     }

@@ -302,6 +302,11 @@ public final class Volumes {
         return store;
     }
 
+    /// Empty while the component ipfs is not loaded.
+    public Optional<ContentStore> contents() {
+        return Optional.ofNullable(contents);
+    }
+
     /// Why network volumes are not being saved, by their names.
     Map<String, String> unsaved() {
         Map<String, String> problems = new TreeMap<>();

@@ -14,6 +14,7 @@ import network.mycelium.component.Director;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Reservation;

@@ -1,4 +1,4 @@
-package network.mycelium.containers.provider.driver;
+package network.mycelium.containers.provider;
 
 import network.mycelium.component.InstanceHealth;
 

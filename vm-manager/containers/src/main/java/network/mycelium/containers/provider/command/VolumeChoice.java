@@ -1,4 +1,4 @@
-package network.mycelium.containers.provider.volume;
+package network.mycelium.containers.provider.command;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,6 +12,8 @@ import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.volume.PinnedVolumes;
+import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandException;

@@ -1,4 +1,4 @@
-package network.mycelium.containers.provider.volume;
+package network.mycelium.containers.provider.command;
 
 import static network.mycelium.node.command.ValueType.PATH;
 import static network.mycelium.node.command.ValueType.SIZE;
@@ -27,6 +27,10 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.volume.PinnedVolumes;
+import network.mycelium.containers.provider.volume.VolumeArchives;
+import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.NetworkIdentity;

@@ -1,4 +1,4 @@
-package network.mycelium.containers.provider.volume;
+package network.mycelium.containers.provider.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +17,9 @@ import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.volume.VolumeArchives;
+import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -215,11 +218,9 @@ record ReplicatedCommands(
     }
 
     private ContentStore contents() throws IOException {
-        ContentStore contents = volumes.contents;
-        if (contents == null) {
-            throw new IOException("Snapshots require the component ipfs on this node. Run `component load ipfs`.");
-        }
-        return contents;
+        return volumes.contents()
+                .orElseThrow(() -> new IOException(
+                        "Snapshots require the component ipfs on this node. Run `component load ipfs`."));
     }
 
     private static void refuseVmDisk(VolumeName name) {

@@ -1,8 +1,9 @@
-package network.mycelium.containers.provider.volume;
+package network.mycelium.containers.provider.command;
 
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
