@@ -32,8 +32,7 @@ final class KubernetesPages {
         String kubeconfig = directory.resolve("mycelium.kubeconfig").toString();
         shell = new DocumentedNodes(directory, NodeProcess.dist(), Map.of("KUBECONFIG", kubeconfig));
         Files.createSymbolicLink(
-                Files.createDirectories(directory.resolve("home/.mycelium")).resolve("node"),
-                founder.home);
+                Files.createDirectories(directory.resolve("home/.mycelium")).resolve("node"), founder.home);
         for (String name : programs) {
             Path program = KubernetesPrograms.path(name);
             Path script = directory.resolve("bin").resolve(program.getFileName().toString());
@@ -111,8 +110,7 @@ final class KubernetesPages {
     }
 
     void awaitOutput(String command, String expected) {
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(run(command)).isEqualTo(expected));
+        await().atMost(SOON).untilAsserted(() -> assertThat(run(command)).isEqualTo(expected));
     }
 
     /// The names of the pods that a selector matches, once so many are left.
