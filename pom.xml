@@ -45,6 +45,9 @@
     <module>bundles/identity/api</module>
     <module>bundles/identity/core</module>
     <module>bundles/identity/provider</module>
+    <module>bundles/libp2p/nat</module>
+    <module>bundles/libp2p/portmap</module>
+    <module>bundles/libp2p/websocket</module>
     <module>spores/api</module>
     <module>spores/core</module>
     <module>spores/provider</module>
@@ -58,6 +61,8 @@
     <module>ipfs-bundle/gateway</module>
     <module>ipfs-bundle/replication</module>
     <module>ipfs-bundle/provider</module>
+    <module>ipfs-bundle/dht</module>
+    <module>ipfs-bundle/public</module>
     <module>distributed-ram/api</module>
     <module>distributed-ram/core</module>
     <module>distributed-ram/provider</module>
@@ -100,6 +105,8 @@
     <module>bundles/telemetry/models</module>
     <module>bundles/kubernetes/core</module>
     <module>bundles/kubernetes/provider</module>
+    <module>bundles/federation/core</module>
+    <module>bundles/federation/provider</module>
     <module>bundles/greeter/api</module>
     <module>bundles/greeter/provider</module>
     <module>itests/kit</module>
