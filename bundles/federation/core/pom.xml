@@ -9,8 +9,6 @@
   <name>Mycelium :: federation :: core</name>
   <description>Agreements between networks, and what each level allows.</description>
   <dependencies>
-    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>

@@ -1,0 +1,61 @@
+package network.mycelium.federation.core;
+
+import java.util.List;
+import network.mycelium.multiformats.Cid;
+
+/// What two matching halves of an agreement allow. The lower of their levels applies.
+///
+/// @param own this network's half
+/// @param partner the other network's half
+public record Grant(Agreement own, Agreement partner) {
+    /// This network's name for the partner.
+    public String name() {
+        return own.name();
+    }
+
+    /// The partner's network ID.
+    public String network() {
+        return own.partner();
+    }
+
+    public Level level() {
+        return own.own().level().min(partner.own().level());
+    }
+
+    public boolean allows(Operation operation) {
+        return level().includes(operation.level());
+    }
+
+    /// Whether the partner may see this network's service `NAME.NAMESPACE`.
+    public boolean exportsService(String service) {
+        return effective(own).stream().anyMatch(export -> export.covers(service));
+    }
+
+    /// Whether this network may see the partner's service `NAME.NAMESPACE`.
+    public boolean importsService(String service) {
+        return effective(partner).stream().anyMatch(export -> export.covers(service));
+    }
+
+    /// The roots of the content that the partner may fetch; empty below [Level#DATA_SHARING].
+    public List<Cid> exportedContent() {
+        return content(own);
+    }
+
+    /// The roots of the content that this network may fetch; empty below [Level#DATA_SHARING].
+    public List<Cid> importedContent() {
+        return content(partner);
+    }
+
+    private List<Cid> content(Agreement half) {
+        return effective(half).stream()
+                .filter(export -> export.kind() == Export.Kind.CID)
+                .map(export -> Cid.parse(export.name()))
+                .toList();
+    }
+
+    private List<Export> effective(Agreement half) {
+        return half.own().exports().stream()
+                .filter(export -> level().includes(export.kind().level()))
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package network.mycelium.federation.core;
+
+import java.util.Optional;
+import network.mycelium.libp2p.core.wire.ProtoWriter;
+
+/// The partner's half of an agreement, as a proof showed it. A bridge stores the newest, and refuses older ones.
+///
+/// @param charter the version of the partner's charter in the proof
+/// @param sequence of the partner's statement
+public record ProvenAgreement(Agreement agreement, int charter, long sequence) {
+    /// Why this is a rollback from what was proved before. Both numbers count on their own, because a holder of an old
+    /// statement can combine it with a new charter.
+    public Optional<String> rollbackFrom(ProvenAgreement newest) {
+        if (charter < newest.charter) {
+            return Optional.of("the proof has charter %d, but %d was seen".formatted(charter, newest.charter));
+        }
+        if (sequence < newest.sequence && agreement.nonce().equals(newest.agreement.nonce())) {
+            return Optional.of("the proof has revision %d, but %d was seen".formatted(sequence, newest.sequence));
+        }
+        return Optional.empty();
+    }
+
+    /// Why this is not the other half of an own agreement.
+    public Optional<String> mismatch(Agreement own) {
+        if (!agreement.own().network().equals(own.partner())
+                || !agreement.partner().equals(own.own().network())) {
+            return Optional.of("the proof is for another pair of networks");
+        }
+        if (!agreement.nonce().equals(own.nonce())) {
+            return Optional.of("the networks signed different offers");
+        }
+        return agreement.terms().equals(own.terms())
+                ? Optional.empty()
+                : Optional.of("the networks signed different terms");
+    }
+
+    public byte[] toBytes() {
+        return new ProtoWriter()
+                .bytes(1, agreement.toBytes())
+                .varint(2, charter)
+                .varint(3, sequence)
+                .toBytes();
+    }
+
+    public static ProvenAgreement parse(byte[] bytes) {
+        var in = new WireMessage(bytes);
+        return new ProvenAgreement(Agreement.parse(in.bytes(1)), in.integer(2), in.number(3, Long.MAX_VALUE));
+    }
+}

@@ -1,0 +1,60 @@
+package network.mycelium.federation.core;
+
+import java.util.List;
+import network.mycelium.libp2p.core.wire.ProtoWriter;
+
+/// What another network learns of an exported service.
+///
+/// @param service `NAME.NAMESPACE`
+/// @param ready whether it has a ready replica
+public record ServiceListing(String service, List<Port> ports, boolean ready) {
+    /// Services that one network lists for another.
+    public static final int MAX = 1_000;
+
+    public static final int MAX_PORTS = 64;
+
+    /// A declared port.
+    ///
+    /// @param name a DNS label, or empty
+    public record Port(String name, int number, boolean udp) {
+        public Port {
+            if (!name.isEmpty()) {
+                Names.label("port name", name);
+            }
+            if (number < 1 || number > 0xffff) {
+                throw new IllegalArgumentException("Invalid port %d: expected 1 to 65535.".formatted(number));
+            }
+        }
+
+        @Override
+        public String toString() {
+            return number + (udp ? "/udp" : "");
+        }
+    }
+
+    public ServiceListing {
+        Names.service(service);
+        ports = ports.stream().limit(MAX_PORTS).toList();
+    }
+
+    public byte[] toBytes() {
+        var out = new ProtoWriter().text(1, service);
+        for (Port port : ports) {
+            out.message(
+                    2,
+                    new ProtoWriter()
+                            .text(1, port.name())
+                            .varint(2, port.number())
+                            .varint(3, port.udp() ? 1 : 0));
+        }
+        return out.varint(3, ready ? 1 : 0).toBytes();
+    }
+
+    public static ServiceListing parse(byte[] bytes) {
+        var in = new WireMessage(bytes);
+        List<Port> ports = in.list(2, MAX_PORTS, WireMessage::new).stream()
+                .map(port -> new Port(port.text(1), port.integer(2), port.flag(3)))
+                .toList();
+        return new ServiceListing(in.text(1), ports, in.flag(3));
+    }
+}

@@ -1,0 +1,2 @@
+/// Agreements between networks, what they allow, and their encodings.
+package network.mycelium.federation.core;
