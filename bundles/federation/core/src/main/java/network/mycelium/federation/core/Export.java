@@ -3,7 +3,7 @@ package network.mycelium.federation.core;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import network.mycelium.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Cid;
 
 /// Something that a network shares, written `KIND/NAME`.
 ///

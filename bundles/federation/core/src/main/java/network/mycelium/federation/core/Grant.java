@@ -1,7 +1,7 @@
 package network.mycelium.federation.core;
 
 import java.util.List;
-import network.mycelium.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Cid;
 
 /// What two matching halves of an agreement allow. The lower of their levels applies.
 ///

@@ -3,8 +3,8 @@ package network.mycelium.federation.core;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
-import network.mycelium.multiformats.Multicodec;
-import network.mycelium.multiformats.Multihash;
+import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.libp2p.multiformats.Multihash;
 
 /// The text that both networks sign, such as a licence or a data-use policy. Lines end in `\n`.
 public record Terms(String text) {
