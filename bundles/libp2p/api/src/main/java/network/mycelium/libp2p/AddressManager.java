@@ -16,7 +16,18 @@ public interface AddressManager {
     /// port. Only confirmed ones are told to others.
     List<Observed> observed();
 
-    /// Adds an address at which this node is reached.
+    /// Addresses at which a router may expose a listening port of this node. One directly connected peer's report is
+    /// enough, so they are not announced; use them for a dial-back or a hole punch. At most 8, the
+    /// most reported first.
+    ///
+    /// A report about a connection from another local port counts with the listening port in its place.
+    ///
+    /// @since 1.5
+    default List<Multiaddr> candidates() {
+        return List.of();
+    }
+
+    /// Adds an address at which this node is reached. `/ip4/0.0.0.0` and `/ip6/::` stand for each interface.
     ///
     /// @return closing it takes the address back
     AutoCloseable add(Multiaddr address);

@@ -14,8 +14,15 @@ public interface Connection extends AutoCloseable {
 
     Multiaddr remote();
 
-    /// Whether this side dialled.
+    /// Whether this side dialled. After a hole punch, whether this side was the client of the handshake.
     boolean outbound();
+
+    /// Whether this connection passes through a relay. New streams use a direct connection if there is one.
+    ///
+    /// @since 1.5
+    default boolean relayed() {
+        return remote().isRelayed();
+    }
 
     /// Such as `/noise` or `/tls/1.0.0`.
     String security();

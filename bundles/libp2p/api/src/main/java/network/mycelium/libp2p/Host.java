@@ -30,6 +30,36 @@ public interface Host {
         return connect(peer, List.of(address.withoutPeer()));
     }
 
+    /// Opens a new direct connection to exactly one TCP address, even if the peer is connected or the address failed
+    /// before. Gates, limits and admissions apply. Call it on several threads to try several addresses.
+    ///
+    /// A hole punch repeats a refused attempt until the timeout. If the peer's own attempt arrives
+    /// first, it returns
+    /// that direct connection.
+    ///
+    /// @param timeout for the TCP connection; the handshake has its usual timeout
+    /// @throws Libp2pException UNREACHABLE, REFUSED, INVALID or LIMIT
+    /// @since 1.5
+    default Connection dial(PeerId peer, Multiaddr address, DialMode mode, Duration timeout) throws IOException {
+        throw new Libp2pException(Libp2pException.Kind.UNREACHABLE, "This host does not dial TCP addresses");
+    }
+
+    /// Takes an inbound stream of a transport, and returns at once. The host owns the stream from now on. It closes the
+    /// stream if the transport is not registered, or if a gate, a limit or an admission refuses it.
+    ///
+    /// @since 1.5
+    default void accept(Transport transport, ByteStream stream) {
+        throw new UnsupportedOperationException("This host has no transports");
+    }
+
+    /// Adds a transport, for code outside the service registry.
+    ///
+    /// @return closing it removes the transport and closes its connections
+    /// @since 1.5
+    default AutoCloseable addTransport(Transport transport) {
+        throw new UnsupportedOperationException("This host has no transports");
+    }
+
     /// Connects if need be and opens a stream, see [Connection#open].
     default Stream open(PeerId peer, String... protocols) throws IOException {
         return connect(peer, List.of()).open(protocols);
@@ -42,7 +72,7 @@ public interface Host {
 
     List<Connection> connections();
 
-    /// The connection that would be used for a peer.
+    /// The connection that new streams to a peer use: a direct one if there is one.
     Optional<Connection> connection(PeerId peer);
 
     /// The time of one round trip by the ping protocol.

@@ -191,6 +191,18 @@ public record Multiaddr(List<Part> parts) {
                 };
     }
 
+    /// Whether this address leads through a relay: it contains `/p2p-circuit`.
+    ///
+    /// @since 1.5
+    public boolean isRelayed() {
+        for (Part part : parts) {
+            if (part.protocol == Protocol.P2P_CIRCUIT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public byte[] bytes() {
         var out = new ByteArrayOutputStream();
         for (Part part : parts) {

@@ -19,6 +19,7 @@ import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.HostFactory;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.NodeKeys;
 import network.mycelium.libp2p.PeerDiscovery;
@@ -27,6 +28,7 @@ import network.mycelium.libp2p.PeerRouting;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.PubSub;
 import network.mycelium.libp2p.Sealing;
+import network.mycelium.libp2p.Transport;
 import network.mycelium.libp2p.core.gossip.GossipConfig;
 import network.mycelium.libp2p.core.gossip.ScoreConfig;
 import network.mycelium.libp2p.core.keys.NodeKey;
@@ -80,6 +82,7 @@ public final class Libp2pNode {
     private volatile Swarm swarm;
     private volatile GossipService gossip;
     private volatile Listening listening;
+    private volatile SeparateHosts separateHosts;
     private Thread starter;
     private Thread prover;
     private final List<ServiceRegistration<?>> registrations = new ArrayList<>();
@@ -115,6 +118,7 @@ public final class Libp2pNode {
             Files.createDirectories(state);
             passphrase = Passphrase.read(System.getenv(Passphrase.VARIABLE));
             key = KeyFile.readOrMake(keyFile, passphrase);
+            separateHosts = new SeparateHosts(passphrase);
             swarm = new Swarm(key, NodeSettings.of(config), book);
             gossip = new GossipService(swarm, swarm.book(), key, GossipConfig.DEFAULT, ScoreConfig.DEFAULT);
         } catch (IOException e) {
@@ -151,6 +155,7 @@ public final class Libp2pNode {
             register(Envelopes.class, new NodeEnvelopes(key));
             register(Sealing.class, new NodeSealing(key, new SecureRandom()));
             register(Host.class, swarm);
+            register(HostFactory.class, separateHosts);
             register(MetricSource.class, swarm::protocolMetrics);
             register(AddressManager.class, swarm.addressManager());
             register(PeerDiscovery.class, swarm.discovery());
@@ -191,6 +196,7 @@ public final class Libp2pNode {
             registrations.forEach(ServiceRegistration::unregister);
             registrations.clear();
         }
+        separateHosts.close();
         gossip.close();
         swarm.close();
     }
@@ -225,6 +231,15 @@ public final class Libp2pNode {
 
     void removeHandler(ProtocolHandler handler) {
         offers.giveBack(ProtocolHandler.class, handler);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addTransport(Transport transport) {
+        offers.take(Transport.class, transport, () -> swarm.addTransport(transport));
+    }
+
+    void removeTransport(Transport transport) {
+        offers.giveBack(Transport.class, transport);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)

@@ -29,10 +29,10 @@ final class Interfaces {
 
     static List<Multiaddr> expand(Multiaddr address, Probe probe) {
         String ip = address.parts().getFirst().value();
-        if (!ip.equals("0.0.0.0") && !ip.equals("::")) {
+        if (!ip.equals("0.0.0.0") && !ip.equals("::")
+                || address.value(Protocol.TCP).isEmpty()) {
             return List.of(address);
         }
-        int port = Integer.parseInt(address.value(Protocol.TCP).orElseThrow());
         boolean both = ip.equals("::");
         List<Multiaddr> expanded = new ArrayList<>();
         try {
@@ -43,7 +43,13 @@ final class Interfaces {
                 for (InetAddress found : network.inetAddresses().toList()) {
                     boolean fits = both || found.getAddress().length == 4;
                     if (fits && !found.isLinkLocalAddress()) {
-                        expanded.add(Multiaddr.tcp(new InetSocketAddress(found, port)));
+                        List<Multiaddr.Part> parts = new ArrayList<>(address.parts());
+                        parts.set(
+                                0,
+                                Multiaddr.tcp(new InetSocketAddress(found, 0))
+                                        .parts()
+                                        .getFirst());
+                        expanded.add(new Multiaddr(parts));
                     }
                 }
             }

@@ -4,6 +4,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.AddressManager;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
@@ -34,10 +37,14 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     private final List<Consumer<List<Multiaddr>>> listeners = new CopyOnWriteArrayList<>();
     // Guarded by this.
     private final Observations observations = new Observations();
+    private final Map<Connection, Multiaddr> reports = new LinkedHashMap<>();
     private final Map<Object, Multiaddr> added = new LinkedHashMap<>();
     private List<Multiaddr> told = List.of();
     /// What [#listened] stood for, and when.
     private List<Multiaddr> own;
+
+    /// What [#added] stood for at the same time.
+    private final Map<Multiaddr, List<Multiaddr>> expanded = new HashMap<>();
 
     private long looked;
     private final ControlLoop loop =
@@ -60,7 +67,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     @Override
     public synchronized List<Multiaddr> addresses() {
         Set<Multiaddr> all = new LinkedHashSet<>(own());
-        all.addAll(added.values());
+        added.values().forEach(address -> all.addAll(expanded.computeIfAbsent(address, Interfaces::expand)));
         for (Observed observed : observations.all(clock.getAsLong())) {
             if (observed.confirmed()) {
                 all.add(observed.address());
@@ -75,6 +82,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
             own = listened.get().stream()
                     .flatMap(address -> Interfaces.expand(address).stream())
                     .toList();
+            expanded.clear();
             looked = now;
         }
         return own;
@@ -102,10 +110,51 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
         }
     }
 
-    /// Takes what a peer says of where it sees this node. Of a connection that this node dialled, that is a port for
-    /// this connection alone, at which nobody listens.
+    @Override
+    public synchronized List<Multiaddr> candidates() {
+        List<String> ports = own().stream().map(NodeAddresses::port).distinct().toList();
+        // What a peer saw of a listening port counts for more than any number of guesses.
+        Map<Multiaddr, Integer> seen = new LinkedHashMap<>();
+        Map<Multiaddr, Integer> guessed = new LinkedHashMap<>();
+        reports.forEach((by, address) -> {
+            if (by.local().isTcp() && ports.contains(port(by.local()))) {
+                seen.merge(address, 1, Integer::sum);
+            } else {
+                ports.forEach(port -> guessed.merge(withPort(address, port), 1, Integer::sum));
+            }
+        });
+        return Stream.concat(mostReportedFirst(seen), mostReportedFirst(guessed))
+                .distinct()
+                .filter(address -> !own().contains(address))
+                .limit(Observations.MOST)
+                .toList();
+    }
+
+    private static Stream<Multiaddr> mostReportedFirst(Map<Multiaddr, Integer> reports) {
+        return reports.keySet().stream().sorted(Comparator.comparing(reports::get, Comparator.reverseOrder()));
+    }
+
+    private static String port(Multiaddr address) {
+        return address.value(Protocol.TCP).orElseThrow();
+    }
+
+    private static Multiaddr withPort(Multiaddr address, String port) {
+        return new Multiaddr(List.of(address.parts().getFirst(), new Multiaddr.Part(Protocol.TCP, port)));
+    }
+
+    /// Takes a peer's report of this node's address. On an outbound connection that is only a candidate, because the
+    /// router may accept nobody else at that port.
     public void observed(Connection by, Multiaddr address) {
-        if (by.outbound() || !address.isTcp() || isOfNoUse(address)) {
+        if (by.relayed() || !address.isTcp() || isOfNoUse(address)) {
+            return;
+        }
+        synchronized (this) {
+            reports.put(by, address.withoutPeer());
+            if (!by.isOpen()) {
+                reports.remove(by);
+            }
+        }
+        if (by.outbound()) {
             return;
         }
         synchronized (this) {
@@ -132,6 +181,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     @Override
     public synchronized void disconnected(Connection connection) {
         observations.ended(connection);
+        reports.remove(connection);
     }
 
     @Override

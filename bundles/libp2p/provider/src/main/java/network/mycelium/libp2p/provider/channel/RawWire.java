@@ -1,6 +1,8 @@
 package network.mycelium.libp2p.provider.channel;
 
+import java.util.Optional;
 import network.mycelium.libp2p.Multiaddr;
+import network.mycelium.libp2p.PeerId;
 
 /// A wire as its transport gives it, not encrypted yet: what security and muxer are put upon.
 public interface RawWire extends Wire {
@@ -9,4 +11,9 @@ public interface RawWire extends Wire {
 
     /// The other end, without a peer.
     Multiaddr remote();
+
+    /// Who is at the other end according to the transport, such as a relay.
+    default Optional<PeerId> claimedPeer() {
+        return Optional.empty();
+    }
 }

@@ -192,6 +192,7 @@ public final class ConnectionManager implements AutoCloseable {
     }
 
     private void use(SwarmConnection connection) {
+        connection.used();
         connections.add(connection);
         try {
             if (closed) {

@@ -50,12 +50,13 @@ final class Connections {
         return List.copyOf(byPeer.getOrDefault(peer, List.of()));
     }
 
-    /// The one that new streams use: where two sides dialled at once, both take what the smaller peer id dialled, so
-    /// that one of the two can be closed.
+    /// The one that new streams use, a direct one if possible. Where two sides dialled at once, both take what the
+    /// smaller peer id dialled, so that one of the two can be closed.
     synchronized Optional<SwarmConnection> best(PeerId peer) {
         return byPeer.getOrDefault(peer, List.of()).stream()
                 .filter(Connection::isOpen)
-                .min(Comparator.comparing((SwarmConnection c) -> !dialledBySmaller(c))
+                .min(Comparator.comparing(SwarmConnection::relayed)
+                        .thenComparing(c -> !dialledBySmaller(c))
                         .thenComparing(SwarmConnection::opened));
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,6 +34,7 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     private final Multiaddr local;
     private final PeerId peer;
     private final boolean outbound;
+    private final boolean relayed;
     private final String security;
     private final byte[] binding;
     private final Scope scope;
@@ -47,14 +49,17 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     private boolean told;
 
     private boolean ended;
+    private volatile boolean used;
+    private volatile Multiaddr dialledAt;
 
     /// @param scope where it is counted already
     SwarmConnection(ConnectionManager manager, RawWire wire, SecureWire secure, boolean outbound, Scope scope) {
         this.manager = manager;
         this.wire = wire;
         this.local = wire.local();
-        this.origin = Origin.of(wire.remote());
         this.peer = secure.remote().peerId();
+        this.origin = Origin.of(wire, Optional.of(peer));
+        this.relayed = wire.remote().isRelayed();
         this.outbound = outbound;
         this.security = secure.protocol();
         this.binding = secure.binding();
@@ -74,9 +79,27 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
         return scope;
     }
 
+    /// The address that a dial was given, which may be a name; else the remote address.
+    public Multiaddr dialledAt() {
+        return dialledAt == null ? remote() : dialledAt;
+    }
+
+    public void dialledAt(Multiaddr address) {
+        dialledAt = address;
+    }
+
     /// Where the peer is.
     Origin origin() {
         return origin;
+    }
+
+    /// Whether it is or was among the host's connections.
+    public boolean wasUsed() {
+        return used;
+    }
+
+    void used() {
+        used = true;
     }
 
     /// Others were told of it.
@@ -135,6 +158,11 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     @Override
     public boolean outbound() {
         return outbound;
+    }
+
+    @Override
+    public boolean relayed() {
+        return relayed;
     }
 
     @Override

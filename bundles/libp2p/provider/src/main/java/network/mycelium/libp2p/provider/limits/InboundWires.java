@@ -42,7 +42,7 @@ public final class InboundWires {
     ///
     /// @return false if it is one too many of its origin: it is closed
     public boolean begin(RawWire wire) {
-        Origin origin = Origin.of(wire.remote());
+        Origin origin = Origin.of(wire, wire.claimedPeer());
         RawWire gives = null;
         boolean taken = true;
         synchronized (this) {

@@ -1,35 +1,32 @@
 package network.mycelium.libp2p.provider.swarm;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.Multiaddr;
+import network.mycelium.libp2p.Multiaddr.Protocol;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.provider.channel.RawWire;
 import network.mycelium.libp2p.provider.connections.ConnectionManager;
 import network.mycelium.libp2p.provider.connections.SwarmConnection;
-import network.mycelium.libp2p.provider.limits.Scope.Resource;
-import network.mycelium.libp2p.provider.tcp.Tcp;
 
 /// Dials a peer's addresses, best first, the next one after a moment or a failure, a few at once (as RFC
 /// 8305 does); the first that becomes a connection is kept.
 final class Dialer {
     private static final Duration STAGGER = Duration.ofMillis(250);
-    private static final int MAX_PARALLEL = 8;
-    private static final int MAX_ADDRESSES = 32;
 
-    private record Outcome(Multiaddr address, SwarmConnection connection, IOException failure) {}
+    /// Exactly one of the last three is set.
+    private record Outcome(
+            Multiaddr address, SwarmConnection connection, List<Multiaddr> resolved, IOException failure) {}
 
     /// The attempts of one dial: the first connection wins, unless the dial is over by then. Who made a
     /// connection that does not win closes it; so does the dial with one that won and that it does not give
@@ -56,51 +53,62 @@ final class Dialer {
     }
 
     private final ConnectionManager manager;
+    private final Connector connector;
     private final DialBackoff backOffs = new DialBackoff();
 
-    Dialer(ConnectionManager manager) {
+    Dialer(ConnectionManager manager, Connector connector) {
+        this.connector = connector;
         this.manager = manager;
     }
 
     /// @param given asked for by the caller: tried whatever happened before
     /// @param known tried unless they wait after a failure
     SwarmConnection dial(PeerId peer, List<Multiaddr> given, List<Multiaddr> known) throws IOException {
-        List<Multiaddr> addresses = rank(peer, given, known);
+        DialQueue queue = queue(peer, given, known);
         var race = new Race();
         Map<Multiaddr, IOException> failures = new LinkedHashMap<>();
+        Set<Multiaddr> backedOff = new HashSet<>();
         boolean returned = false;
         try {
-            long until = System.nanoTime() + manager.settings().dial().toNanos();
-            int next = 0;
+            long began = System.nanoTime();
+            long until = began + manager.settings().dial().toNanos();
             int flying = 0;
             boolean cut = false;
-            while (!cut && (next < addresses.size() || flying > 0)) {
-                if (next < addresses.size() && flying < MAX_PARALLEL) {
-                    Multiaddr address = addresses.get(next++);
+            while (!cut && (!queue.isEmpty() || flying > 0)) {
+                Optional<Multiaddr> next = queue.next(flying, Duration.ofNanos(System.nanoTime() - began));
+                if (next.isPresent()) {
                     flying++;
-                    Thread.startVirtualThread(() -> attempt(peer, address, race));
+                    Thread.startVirtualThread(() -> attempt(peer, next.get(), race));
                 }
-                Outcome outcome =
-                        poll(race.outcomes, next < addresses.size() ? STAGGER.toNanos() : until - System.nanoTime());
+                Outcome outcome = poll(race.outcomes, queue.isEmpty() ? until - System.nanoTime() : STAGGER.toNanos());
                 cut = System.nanoTime() - until > 0;
                 if (outcome == null) {
                     continue;
                 }
                 flying--;
+                Multiaddr source = queue.source(outcome.address());
                 if (outcome.connection() != null) {
-                    backOffs.reached(peer, outcome.address());
+                    backOffs.reached(peer, source);
+                    outcome.connection().dialledAt(source);
                     returned = true;
                     return outcome.connection();
                 }
-                failures.put(outcome.address(), outcome.failure());
-                backOffs.failed(peer, outcome.address());
+                if (outcome.resolved() != null) {
+                    queue.resolved(outcome.address(), outcome.resolved());
+                    failures.put(outcome.address(), new IOException("resolves to " + outcome.resolved()));
+                } else {
+                    failures.put(outcome.address(), outcome.failure());
+                    if (backedOff.add(source)) {
+                        backOffs.failed(peer, source);
+                    }
+                }
             }
             Optional<SwarmConnection> last = race.end();
             if (last.isPresent()) {
                 returned = true;
                 return last.get();
             }
-            throw failure(peer, addresses, failures);
+            throw failure(peer, queue.all(), failures);
         } finally {
             if (!returned) {
                 race.end().ifPresent(SwarmConnection::discard);
@@ -119,98 +127,61 @@ final class Dialer {
 
     private void attempt(PeerId peer, Multiaddr address, Race race) {
         try {
-            SwarmConnection connection = connectOrAsk(peer, address);
-            if (!race.won(new Outcome(address, connection, null))) {
+            List<Multiaddr> resolved = connector.resolve(peer, address);
+            if (!resolved.equals(List.of(address))) {
+                race.outcomes.add(new Outcome(address, null, dialable(resolved), null));
+                return;
+            }
+            SwarmConnection connection = connector.connect(peer, address);
+            if (!race.won(new Outcome(address, connection, null, null))) {
                 connection.discard();
             }
         } catch (IOException e) {
-            race.outcomes.add(new Outcome(address, null, e));
+            race.outcomes.add(new Outcome(address, null, null, e));
         } catch (RuntimeException | Error e) {
-            race.outcomes.add(new Outcome(address, null, new IOException("dialling failed: " + e, e)));
+            race.outcomes.add(new Outcome(address, null, null, new IOException("dialling failed: " + e, e)));
         }
     }
 
-    /// A peer that no longer speaks what it did before is asked what it speaks now.
-    private SwarmConnection connectOrAsk(PeerId peer, Multiaddr address) throws IOException {
-        boolean known = !manager.book().security(peer).isEmpty();
-        try {
-            return connect(peer, address);
-        } catch (IOException e) {
-            if (known && manager.book().security(peer).isEmpty()) {
-                return connect(peer, address);
-            }
-            throw e;
-        }
-    }
-
-    private SwarmConnection connect(PeerId peer, Multiaddr address) throws IOException {
-        Optional<String> refusal = manager.gates().refuseAddress(Optional.of(peer), address);
-        if (refusal.isPresent()) {
-            throw new Libp2pException(Kind.REFUSED, "a gate of this node refuses it: " + refusal.get());
-        }
-        var transients = manager.scopes().handshake();
-        RawWire wire = null;
-        boolean done = false;
-        try {
-            wire = Tcp.dial(address, manager.settings().handshake());
-            SwarmConnection connection = manager.establish(wire, true, Optional.of(peer));
-            done = true;
-            return connection;
-        } finally {
-            transients.release(Resource.CONNECTIONS, 1);
-            if (!done && wire != null) {
-                wire.close();
-            }
-        }
-    }
-
-    private List<Multiaddr> rank(PeerId peer, List<Multiaddr> given, List<Multiaddr> known) throws Libp2pException {
-        List<Multiaddr> usable = new ArrayList<>();
-        for (Multiaddr address : given) {
-            usable.add(address.withoutPeer());
-        }
-        int unusable = 0;
-        for (Multiaddr address : known) {
-            if (backOffs.waits(peer, address)) {
-                unusable++;
-            } else {
-                usable.add(address);
-            }
-        }
-        List<Multiaddr> ranked = usable.stream()
-                .distinct()
-                .filter(Multiaddr::isTcp)
-                .sorted(Comparator.comparingInt(Dialer::distance))
-                .limit(MAX_ADDRESSES)
+    private List<Multiaddr> dialable(List<Multiaddr> addresses) {
+        return addresses.stream()
+                .map(Multiaddr::withoutPeer)
+                .filter(connector::canDial)
                 .toList();
-        if (ranked.isEmpty()) {
+    }
+
+    private DialQueue queue(PeerId peer, List<Multiaddr> given, List<Multiaddr> known) throws Libp2pException {
+        List<Multiaddr> usable = new ArrayList<>(given);
+        known.stream().filter(address -> !backOffs.waits(peer, address)).forEach(usable::add);
+        var queue = new DialQueue(dialable(usable));
+        if (queue.isEmpty()) {
+            int all = given.size() + known.size();
             throw new Libp2pException(
                     Kind.UNREACHABLE,
-                    ("No address of %s can be dialled: %d known, %d of them in backoff after a failure; only TCP"
-                                    + " is dialled")
-                            .formatted(peer, given.size() + known.size(), unusable));
+                    "No address of %s can be dialled: %d known, %d of them in backoff after a failure%s"
+                            .formatted(
+                                    peer,
+                                    all,
+                                    all - usable.size(),
+                                    usable.isEmpty() ? "" : "; " + missingTransport(usable.getLast())));
         }
-        return ranked;
+        return queue;
     }
 
-    /// Near ones first: this machine, then private networks, then others, then names that must be looked up.
-    private static int distance(Multiaddr address) {
-        String value = address.parts().getFirst().value();
-        return switch (address.parts().getFirst().protocol()) {
-            case IP4, IP6 -> {
-                try {
-                    InetAddress ip = InetAddress.getByName(value);
-                    yield ip.isLoopbackAddress() ? 0 : ip.isSiteLocalAddress() || ip.isLinkLocalAddress() ? 1 : 2;
-                } catch (UnknownHostException e) {
-                    throw new IllegalArgumentException(e);
-                }
-            }
-            default -> 3;
-        };
+    /// Why an address cannot be dialled, and what to do.
+    static String missingTransport(Multiaddr address) {
+        if (address.isRelayed()) {
+            return "a relay address requires the component nat";
+        }
+        return address.parts().stream()
+                        .map(Multiaddr.Part::protocol)
+                        .anyMatch(Set.of(Protocol.WS, Protocol.WSS, Protocol.DNSADDR)::contains)
+                ? "WebSocket and /dnsaddr addresses require the component websocket"
+                : "no loaded transport supports " + address.withoutPeer();
     }
 
     private static Libp2pException failure(
-            PeerId peer, List<Multiaddr> addresses, Map<Multiaddr, IOException> failures) {
+            PeerId peer, Set<Multiaddr> addresses, Map<Multiaddr, IOException> failures) {
         Kind kind = failures.values().stream()
                 .map(e -> e instanceof Libp2pException known ? known.kind() : Kind.UNREACHABLE)
                 .filter(k -> k != Kind.UNREACHABLE)

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import network.mycelium.libp2p.DialMode;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.Multiaddr;
@@ -30,14 +31,16 @@ final class Dials {
     private final PeerId self;
     private final ConnectionManager manager;
     private final Dialer dialer;
+    private final Connector connector;
     private final Routers routers;
     private final Map<PeerId, Dial> running = new ConcurrentHashMap<>();
 
-    Dials(PeerId self, ConnectionManager manager, Routers routers) {
+    Dials(PeerId self, ConnectionManager manager, Routers routers, Connector connector) {
+        this.connector = connector;
         this.routers = routers;
         this.self = self;
         this.manager = manager;
-        this.dialer = new Dialer(manager);
+        this.dialer = new Dialer(manager, connector);
     }
 
     SwarmConnection connect(PeerId peer, List<Multiaddr> addresses) throws IOException {
@@ -46,12 +49,7 @@ final class Dials {
             if (open.isPresent()) {
                 return open.get();
             }
-            if (peer.equals(self)) {
-                throw new Libp2pException(Kind.INVALID, "A node does not connect to itself");
-            }
-            if (manager.isClosed()) {
-                throw new Libp2pException(Kind.CLOSED, "This node is stopping");
-            }
+            checkAllowed(peer);
             var mine = new Dial(List.copyOf(addresses), new CompletableFuture<>());
             Dial before = running.putIfAbsent(peer, mine);
             if (before == null) {
@@ -65,11 +63,42 @@ final class Dials {
         }
     }
 
+    private void checkAllowed(PeerId peer) throws Libp2pException {
+        if (peer.equals(self)) {
+            throw new Libp2pException(Kind.INVALID, "A node does not connect to itself");
+        }
+        if (manager.isClosed()) {
+            throw new Libp2pException(Kind.CLOSED, "This node is stopping");
+        }
+    }
+
+    /// A further connection, beside those that exist and the dial that may be running.
+    SwarmConnection connect(PeerId peer, Multiaddr address, DialMode mode, Duration timeout) throws IOException {
+        checkAllowed(peer);
+        if (!address.isTcp()) {
+            throw new Libp2pException(Kind.UNREACHABLE, address + " cannot be dialled directly: it is not plain TCP");
+        }
+        SwarmConnection connection;
+        try {
+            connection = connector.connect(peer, address, mode, timeout);
+        } catch (IOException e) {
+            Kind kind = e instanceof Libp2pException known ? known.kind() : Kind.UNREACHABLE;
+            throw new Libp2pException(kind, "No connection to %s: %s: %s".formatted(peer, address, e.getMessage()), e);
+        }
+        if (!connection.wasUsed()) {
+            manager.begin(connection);
+        }
+        return connection;
+    }
+
     private SwarmConnection dial(PeerId peer, Dial mine) throws IOException {
         try {
             SwarmConnection connection = dialOrAsk(peer, mine.given());
             manager.begin(connection);
-            manager.book().reached(peer, connection.remote());
+            if (!connection.relayed()) {
+                // A name is kept, so that the next dial looks it up again.
+                manager.book().reached(peer, connection.dialledAt());
+            }
             running.remove(peer, mine);
             mine.result().complete(Optional.of(connection));
             return connection;

@@ -3,24 +3,26 @@ package network.mycelium.libp2p.provider.swarm;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.libp2p.Multiaddr;
-import network.mycelium.libp2p.provider.connections.ConnectionManager;
 
 /// Where this node listens. Thread-safe.
 final class Listeners implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Listeners.class.getName());
 
-    private final ConnectionManager manager;
+    private final Acceptor acceptor;
     /// By what was asked for.
     private final Map<Multiaddr, Listener> all = new ConcurrentHashMap<>();
 
-    Listeners(ConnectionManager manager) {
-        this.manager = manager;
+    Listeners(Acceptor acceptor) {
+        this.acceptor = acceptor;
     }
 
     /// Listens at exactly these addresses from now on; those that are listened on already stay as they are.
@@ -39,7 +41,7 @@ final class Listeners implements AutoCloseable {
                 continue;
             }
             try {
-                var listener = new Listener(manager, address, before.getOrDefault(address, 0));
+                var listener = new Listener(acceptor, address, before.getOrDefault(address, 0));
                 all.put(address, listener);
                 listener.start();
             } catch (IOException e) {
@@ -60,6 +62,22 @@ final class Listeners implements AutoCloseable {
         Map<Multiaddr, Integer> ports = new TreeMap<>(Comparator.comparing(Multiaddr::toString));
         all.forEach((wanted, listener) -> ports.put(wanted, listener.port()));
         return ports;
+    }
+
+    /// The listening socket from whose port a destination can be dialled, one on all interfaces if possible.
+    Optional<InetSocketAddress> sourceFor(InetAddress destination) {
+        return all.values().stream()
+                .map(Listener::socket)
+                .filter(socket -> reaches(socket.getAddress(), destination))
+                .min(Comparator.comparing((InetSocketAddress socket) ->
+                                !socket.getAddress().isAnyLocalAddress())
+                        .thenComparing(InetSocketAddress::getPort));
+    }
+
+    private static boolean reaches(InetAddress source, InetAddress destination) {
+        return source.isAnyLocalAddress()
+                || source.getClass() == destination.getClass()
+                        && source.isLoopbackAddress() == destination.isLoopbackAddress();
     }
 
     /// With real ports.

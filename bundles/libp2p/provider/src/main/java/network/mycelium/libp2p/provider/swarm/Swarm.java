@@ -1,13 +1,16 @@
 package network.mycelium.libp2p.provider.swarm;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.libp2p.ByteStream;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
+import network.mycelium.libp2p.DialMode;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
@@ -16,6 +19,7 @@ import network.mycelium.libp2p.PeerDiscovery;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.ProtocolHandler;
+import network.mycelium.libp2p.Transport;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.provider.addresses.NodeAddresses;
 import network.mycelium.libp2p.provider.connections.Admissions;
@@ -37,6 +41,8 @@ public final class Swarm implements Host, AutoCloseable {
     private final PeerBook book;
     private final Identify identify;
     private final ConnectionManager manager;
+    private final Transports transports = new Transports();
+    private final Acceptor acceptor;
     private final Listeners listeners;
     private final NodeAddresses addresses;
     private final Routers routers = new Routers();
@@ -48,9 +54,10 @@ public final class Swarm implements Host, AutoCloseable {
         this.book = book;
         this.identify = new Identify(this, key, settings.agent(), this::identified);
         this.manager = new ConnectionManager(key, settings, book, identify);
-        this.listeners = new Listeners(manager);
+        this.acceptor = new Acceptor(manager);
+        this.listeners = new Listeners(acceptor);
         this.addresses = new NodeAddresses(listeners::addresses);
-        this.dials = new Dials(key.peerId(), manager, routers);
+        this.dials = new Dials(key.peerId(), manager, routers, new Connector(manager, transports, listeners));
         this.discovery = new Discovery(key.peerId(), manager, dials);
     }
 
@@ -135,11 +142,30 @@ public final class Swarm implements Host, AutoCloseable {
     /// To that address and no other: one that cannot be dialled is told, also where others of the peer are known.
     @Override
     public Connection connect(Multiaddr address) throws IOException {
-        if (address.peer().isPresent() && !address.isTcp()) {
+        if (address.peer().isPresent() && !transports.canDial(address)) {
             throw new Libp2pException(
-                    Kind.UNREACHABLE, "%s cannot be dialled: this node dials only plain TCP".formatted(address));
+                    Kind.UNREACHABLE, "%s cannot be dialled: %s".formatted(address, Dialer.missingTransport(address)));
         }
         return Host.super.connect(address);
+    }
+
+    @Override
+    public Connection dial(PeerId peer, Multiaddr address, DialMode mode, Duration timeout) throws IOException {
+        return dials.connect(peer, address.withoutPeer(), mode, timeout);
+    }
+
+    @Override
+    public void accept(Transport transport, ByteStream stream) {
+        try {
+            acceptor.accept(transports.wire(transport, stream));
+        } catch (IOException e) {
+            System.getLogger(Swarm.class.getName()).log(Level.DEBUG, "an inbound stream is refused", e);
+        }
+    }
+
+    @Override
+    public AutoCloseable addTransport(Transport transport) {
+        return transports.add(transport);
     }
 
     private void identified(Connection by, IdentifyMessage told) {

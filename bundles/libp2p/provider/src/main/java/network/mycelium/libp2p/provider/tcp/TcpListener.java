@@ -31,6 +31,8 @@ public final class TcpListener implements Closeable {
             }
             server.setReuseAddress(true);
             bind(InetAddress.getByName(wanted.parts().getFirst().value()), Tcp.port(wanted), before);
+            // Only after binding: this node's dials may share the port, but a second node cannot bind it.
+            Tcp.sharePort(server);
             done = true;
         } catch (BindException e) {
             throw new IOException(
@@ -60,6 +62,10 @@ public final class TcpListener implements Closeable {
     /// With the real port.
     public Multiaddr address() {
         return address;
+    }
+
+    public InetSocketAddress socket() {
+        return (InetSocketAddress) server.getLocalSocketAddress();
     }
 
     public int port() {
