@@ -81,7 +81,7 @@ func open(h host.Host, r request, p protocol.ID) (network.Stream, error) {
 	if r.Protocol != "" {
 		p = protocol.ID(r.Protocol)
 	}
-	return h.NewStream(context.Background(), id, p)
+	return h.NewStream(network.WithAllowLimitedConn(context.Background(), "test"), id, p)
 }
 
 func exchange(s network.Stream, text string) (string, error) {
@@ -96,14 +96,14 @@ func exchange(s network.Stream, text string) (string, error) {
 	return string(answer), err
 }
 
-func act(h host.Host, g *gossip, l *link, r request) (any, error) {
+func act(h host.Host, g *gossip, l *link, n *reach, r request) (any, error) {
 	switch r.Do {
 	case "connect":
 		info, err := peer.AddrInfoFromString(r.Address)
 		if err != nil {
 			return nil, err
 		}
-		return info.ID.String(), h.Connect(context.Background(), *info)
+		return info.ID.String(), h.Connect(network.WithAllowLimitedConn(context.Background(), "test"), *info)
 	case "disconnect":
 		id, err := peer.Decode(r.Peer)
 		if err != nil {
@@ -118,15 +118,25 @@ func act(h host.Host, g *gossip, l *link, r request) (any, error) {
 		result := <-ping.Ping(context.Background(), h, id)
 		return float64(result.RTT) / float64(time.Millisecond), result.Error
 	case "connections":
-		list := []map[string]string{}
+		list := []map[string]any{}
 		for _, c := range h.Network().Conns() {
-			list = append(list, map[string]string{
+			list = append(list, map[string]any{
 				"peer":     c.RemotePeer().String(),
 				"security": string(c.ConnState().Security),
 				"muxer":    string(c.ConnState().StreamMultiplexer),
+				"address":  c.RemoteMultiaddr().String(),
+				"relayed":  isRelayed(c),
 			})
 		}
 		return list, nil
+	case "reserve":
+		return reserve(h, r.Address)
+	case "check":
+		return n.check(r.Address)
+	case "punches":
+		return n.outcomes(), nil
+	case "protocols":
+		return h.Mux().Protocols(), nil
 	case "discovered":
 		return l.peers(), nil
 	case "known":
@@ -239,16 +249,26 @@ func main() {
 	if onLink {
 		address = "/ip4/0.0.0.0/tcp/0"
 	}
-	h, err := libp2p.New(
-		libp2p.Identity(key),
+	transports := []libp2p.Option{
 		libp2p.ListenAddrStrings(address),
 		// From a port of its own each time: a thousand connections one after the other from the port that it listens on
 		// mix up their bytes.
 		libp2p.Transport(tcp.NewTCPTransport, tcp.DisableReuseport()),
-		security,
 		libp2p.DisableRelay(),
-		libp2p.ResourceManager(&network.NullResourceManager{}))
+	}
+	n := &reach{}
+	if len(os.Args) > 3 && !onLink {
+		if n, err = parseReach(os.Args[3]); err != nil {
+			panic(err)
+		}
+		transports = n.options()
+	}
+	h, err := libp2p.New(
+		append(transports, libp2p.Identity(key), security, libp2p.ResourceManager(&network.NullResourceManager{}))...)
 	if err != nil {
+		panic(err)
+	}
+	if err := n.start(h); err != nil {
 		panic(err)
 	}
 	h.SetStreamHandler(echo, answerEcho)
@@ -282,7 +302,7 @@ func main() {
 			panic(err)
 		}
 		go func() {
-			result, err := act(h, g, l, r)
+			result, err := act(h, g, l, n, r)
 			if err != nil {
 				out <- map[string]any{"id": r.ID, "error": err.Error()}
 			} else {

@@ -11,21 +11,24 @@ import { mdns } from '@libp2p/mdns'
 import { gossipsub } from '@libp2p/gossipsub'
 import { multiaddr } from '@multiformats/multiaddr'
 import { peerIdFromString } from '@libp2p/peer-id'
+import { reachOptions, reachVerbs } from './reach.mjs'
 
 const ECHO = '/echo/1.0.0'
 const PERF = '/perf/1.0.0'
 const security = process.argv[2] === 'tls' ? tls() : noise()
 const onLink = process.argv[3] === 'mdns'
+const reach = await reachOptions(onLink ? undefined : process.argv[3])
 
 const node = await createLibp2p({
-  addresses: { listen: [onLink ? '/ip4/0.0.0.0/tcp/0' : '/ip4/127.0.0.1/tcp/0'] },
+  addresses: { listen: [onLink ? '/ip4/0.0.0.0/tcp/0' : '/ip4/127.0.0.1/tcp/0'], ...reach.addresses },
   peerDiscovery: onLink ? [mdns({ interval: 1000 })] : [],
-  transports: [tcp()],
+  transports: [tcp(), ...reach.transports],
   connectionEncrypters: [security],
   streamMuxers: [yamux({ maxInboundStreams: 10000, maxOutboundStreams: 10000 })],
   connectionManager: { maxConnections: 10000, inboundConnectionThreshold: 100000, maxIncomingPendingConnections: 1000 },
   connectionMonitor: { enabled: false },
   services: {
+    ...reach.services,
     identify: identify(),
     identifyPush: identifyPush(),
     ping: ping(),
@@ -62,7 +65,7 @@ async function echo (stream) {
   await stream.close()
 }
 
-const options = { maxInboundStreams: 10000, maxOutboundStreams: 10000 }
+const options = { maxInboundStreams: 10000, maxOutboundStreams: 10000, runOnLimitedConnection: true }
 await node.handle(ECHO, echo, options)
 
 await node.handle(PERF, async stream => {
@@ -101,10 +104,11 @@ async function exchange (stream, bytes, close) {
 }
 
 const verbs = {
+  ...reachVerbs(node),
   connect: async ({ address }) => (await node.dial(multiaddr(address))).remotePeer.toString(),
   disconnect: async ({ peer }) => { await node.hangUp(peerIdFromString(peer)) },
   ping: async ({ peer }) => await node.services.ping.ping(peerIdFromString(peer)),
-  connections: async () => node.getConnections().map(c => ({ peer: c.remotePeer.toString(), security: c.encryption, muxer: c.multiplexer })),
+  connections: async () => node.getConnections().map(c => ({ peer: c.remotePeer.toString(), security: c.encryption, muxer: c.multiplexer, address: c.remoteAddr.toString(), relayed: c.remoteAddr.toString().includes('/p2p-circuit') })),
   discovered: async () => [...discovered],
   known: async ({ peer }) => {
     const known = await node.peerStore.get(peerIdFromString(peer))
