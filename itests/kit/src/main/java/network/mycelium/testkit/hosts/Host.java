@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
-/// One host of a [Laboratory].
+/// One host of a [Laboratory] or a [RouterLab].
 public final class Host {
     /// All hosts share the real host's cgroups, so only those named like a directory of this host's nodes count.
     private static final String TRACES = """
@@ -22,10 +22,12 @@ public final class Host {
             """;
 
     private final int number;
+    private final String address;
     private final Namespaces own;
     private final Namespaces cable;
 
-    Host(int number, Namespaces own, Namespaces cable) {
+    Host(int number, String address, Namespaces own, Namespaces cable) {
+        this.address = address;
         this.number = number;
         this.own = own;
         this.cable = cable;
@@ -37,7 +39,7 @@ public final class Host {
 
     /// Its address, by which the other hosts reach it.
     public String address() {
-        return "10.77.0." + (number + 1);
+        return address;
     }
 
     /// What a command begins with that runs on it. The process that is started becomes the command, so signals reach

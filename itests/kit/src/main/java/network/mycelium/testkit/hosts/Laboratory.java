@@ -45,7 +45,7 @@ public final class Laboratory implements AutoCloseable {
     public Host add() throws IOException {
         int number = hosts.size();
         Namespaces own = Namespaces.begin("true");
-        var host = new Host(number, own, cable);
+        var host = new Host(number, "10.77.0." + (number + 1), own, cable);
         hosts.add(host);
         cable.run(
                 "sh",
