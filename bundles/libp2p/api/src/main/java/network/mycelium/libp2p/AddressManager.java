@@ -27,6 +27,15 @@ public interface AddressManager {
         return List.of();
     }
 
+    /// Adds an unconfirmed address, such as that of a port mapping, to the front of [#candidates]. Listeners are called
+    /// when it is added and removed, although the announced addresses stay the same.
+    ///
+    /// @return closing it removes the candidate
+    /// @since 1.5
+    default AutoCloseable addCandidate(Multiaddr address) {
+        return () -> {};
+    }
+
     /// Adds an address at which this node is reached. `/ip4/0.0.0.0` and `/ip6/::` stand for each interface.
     ///
     /// @return closing it takes the address back

@@ -3,6 +3,7 @@ package network.mycelium.libp2p;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// An encrypted, multiplexed connection to a peer whose identity is proved. Thread-safe.
@@ -22,6 +23,13 @@ public interface Connection extends AutoCloseable {
     /// @since 1.5
     default boolean relayed() {
         return remote().isRelayed();
+    }
+
+    /// The address at which the peer sees this end, as it reported by identify. Empty until then.
+    ///
+    /// @since 1.5
+    default Optional<Multiaddr> observed() {
+        return Optional.empty();
     }
 
     /// Such as `/noise` or `/tls/1.0.0`.

@@ -30,18 +30,19 @@ public interface Host {
         return connect(peer, List.of(address.withoutPeer()));
     }
 
-    /// Opens a new direct connection to exactly one TCP address, even if the peer is connected or the address failed
-    /// before. Gates, limits and admissions apply. Call it on several threads to try several addresses.
+    /// Opens a new connection to exactly one address, even if the peer is connected or the address failed before.
+    /// Gates, limits and admissions apply. Call it on several threads to try several addresses.
     ///
     /// A hole punch repeats a refused attempt until the timeout. If the peer's own attempt arrives
     /// first, it returns
     /// that direct connection.
     ///
-    /// @param timeout for the TCP connection; the handshake has its usual timeout
+    /// @param address plain TCP; with [DialMode#NEW_PORT] also one that a [Transport] dials
+    /// @param timeout for the transport's connection; the handshake has its usual timeout
     /// @throws Libp2pException UNREACHABLE, REFUSED, INVALID or LIMIT
     /// @since 1.5
     default Connection dial(PeerId peer, Multiaddr address, DialMode mode, Duration timeout) throws IOException {
-        throw new Libp2pException(Libp2pException.Kind.UNREACHABLE, "This host does not dial TCP addresses");
+        throw new Libp2pException(Libp2pException.Kind.UNREACHABLE, "This host does not dial single addresses");
     }
 
     /// Takes an inbound stream of a transport, and returns at once. The host owns the stream from now on. It closes the

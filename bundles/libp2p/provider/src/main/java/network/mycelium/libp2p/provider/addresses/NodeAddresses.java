@@ -39,6 +39,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     private final Observations observations = new Observations();
     private final Map<Connection, Multiaddr> reports = new LinkedHashMap<>();
     private final Map<Object, Multiaddr> added = new LinkedHashMap<>();
+    private final Map<Object, Multiaddr> addedCandidates = new LinkedHashMap<>();
     private List<Multiaddr> told = List.of();
     /// What [#listened] stood for, and when.
     private List<Multiaddr> own;
@@ -123,7 +124,8 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
                 ports.forEach(port -> guessed.merge(withPort(address, port), 1, Integer::sum));
             }
         });
-        return Stream.concat(mostReportedFirst(seen), mostReportedFirst(guessed))
+        return Stream.of(addedCandidates.values().stream(), mostReportedFirst(seen), mostReportedFirst(guessed))
+                .flatMap(some -> some)
                 .distinct()
                 .filter(address -> !own().contains(address))
                 .limit(Observations.MOST)
@@ -197,6 +199,24 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
             }
             changed();
         };
+    }
+
+    @Override
+    public synchronized AutoCloseable addCandidate(Multiaddr address) {
+        var key = new Object();
+        addedCandidates.put(key, address.withoutPeer());
+        tellAgain();
+        return () -> {
+            synchronized (this) {
+                addedCandidates.remove(key);
+                tellAgain();
+            }
+        };
+    }
+
+    private void tellAgain() {
+        told = null;
+        changed();
     }
 
     @Override

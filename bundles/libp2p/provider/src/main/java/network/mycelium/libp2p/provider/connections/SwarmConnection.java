@@ -51,6 +51,7 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     private boolean ended;
     private volatile boolean used;
     private volatile Multiaddr dialledAt;
+    private volatile Multiaddr observed;
 
     /// @param scope where it is counted already
     SwarmConnection(ConnectionManager manager, RawWire wire, SecureWire secure, boolean outbound, Scope scope) {
@@ -163,6 +164,15 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     @Override
     public boolean relayed() {
         return relayed;
+    }
+
+    @Override
+    public Optional<Multiaddr> observed() {
+        return Optional.ofNullable(observed);
+    }
+
+    public void observed(Multiaddr address) {
+        observed = address;
     }
 
     @Override

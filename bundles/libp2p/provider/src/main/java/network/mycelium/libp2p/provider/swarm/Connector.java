@@ -72,8 +72,7 @@ final class Connector {
     SwarmConnection connect(PeerId peer, Multiaddr address) throws IOException {
         Duration timeout = manager.settings().handshake();
         if (!address.isTcp()) {
-            Transport transport = transport(address);
-            return upgradeOrAsk(peer, () -> transports.wire(transport, transport.dial(peer, address, timeout)));
+            return connectByTransport(peer, address, timeout);
         }
         InetSocketAddress target = Tcp.resolve(address).getFirst();
         // Beyond the LAN the peer then sees how a router maps the listening port, which hole punching requires.
@@ -94,6 +93,11 @@ final class Connector {
         return upgradeOrAsk(peer, () -> Tcp.dial(Optional.empty(), target, timeout));
     }
 
+    private SwarmConnection connectByTransport(PeerId peer, Multiaddr address, Duration timeout) throws IOException {
+        Transport transport = transport(address);
+        return upgradeOrAsk(peer, () -> transports.wire(transport, transport.dial(peer, address, timeout)));
+    }
+
     /// The two ports may be connected already. Or both sides dialled at once, got one socket, and acted as clients.
     private static boolean mayBeCollision(IOException e) {
         return e instanceof Libp2pException known
@@ -104,6 +108,9 @@ final class Connector {
     /// A new connection with a chosen port and role. After a hole punch it may be one that is in use already.
     SwarmConnection connect(PeerId peer, Multiaddr address, DialMode mode, Duration timeout) throws IOException {
         askGates(peer, address);
+        if (!address.isTcp()) {
+            return connectByTransport(peer, address, timeout);
+        }
         InetSocketAddress target = Tcp.resolve(address).getFirst();
         if (!Multiaddr.tcp(target).equals(address)) {
             askGates(peer, Multiaddr.tcp(target));

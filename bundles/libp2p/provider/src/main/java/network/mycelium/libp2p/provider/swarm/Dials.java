@@ -75,7 +75,7 @@ final class Dials {
     /// A further connection, beside those that exist and the dial that may be running.
     SwarmConnection connect(PeerId peer, Multiaddr address, DialMode mode, Duration timeout) throws IOException {
         checkAllowed(peer);
-        if (!address.isTcp()) {
+        if (!address.isTcp() && mode != DialMode.NEW_PORT) {
             throw new Libp2pException(Kind.UNREACHABLE, address + " cannot be dialled directly: it is not plain TCP");
         }
         SwarmConnection connection;

@@ -170,7 +170,10 @@ public final class Swarm implements Host, AutoCloseable {
 
     private void identified(Connection by, IdentifyMessage told) {
         PeerId peer = by.peer();
-        told.observed().ifPresent(address -> addresses.observed(by, address));
+        told.observed().ifPresent(address -> {
+            ((SwarmConnection) by).observed(address);
+            addresses.observed(by, address);
+        });
         if (told.certified().isPresent()) {
             book.certified(told.certified().get(), told.signedRecord());
         } else {

@@ -13,7 +13,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import network.mycelium.libp2p.AddressManager;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.DialMode;
 import network.mycelium.libp2p.Libp2pException;
@@ -133,6 +136,28 @@ class HolePunchTest {
             assertThat(two.a.addresses()).hasSize(1);
             two.a.disconnect(two.b.id());
             await().until(() -> two.a.addressManager().candidates().isEmpty());
+        }
+    }
+
+    @Test
+    void a_connection_knows_where_the_peer_sees_it() throws Exception {
+        try (var two = new TwoSwarms()) {
+            Connection connection = two.connect();
+            await().until(() -> connection.observed().equals(Optional.of(connection.local())));
+        }
+    }
+
+    @Test
+    void an_added_candidate_wakes_listeners_and_is_not_announced() throws Exception {
+        try (var two = new TwoSwarms()) {
+            List<List<Multiaddr>> seen = new CopyOnWriteArrayList<>();
+            AddressManager addresses = two.a.addressManager();
+            addresses.listen(announced -> seen.add(addresses.candidates()));
+            Multiaddr mapped = Multiaddr.parse("/ip4/192.0.2.1/tcp/1");
+            try (AutoCloseable candidate = addresses.addCandidate(mapped)) {
+                assertThat(two.a.addresses()).doesNotContain(mapped);
+            }
+            assertThat(seen).containsExactly(List.of(mapped), List.of());
         }
     }
 

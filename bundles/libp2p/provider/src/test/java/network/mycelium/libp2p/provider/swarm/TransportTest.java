@@ -66,6 +66,17 @@ class TransportTest {
     }
 
     @Test
+    void a_relay_address_can_be_dialled_beside_a_connection_but_not_punched() throws Exception {
+        two.connect();
+        assertThat(two.a
+                        .dial(two.b.id(), FakeRelay.ADDRESS, DialMode.NEW_PORT, TIMEOUT)
+                        .relayed())
+                .isTrue();
+        assertThatThrownBy(() -> two.a.dial(two.b.id(), FakeRelay.ADDRESS, DialMode.PUNCH_AS_CLIENT, TIMEOUT))
+                .hasMessageContaining("not plain TCP");
+    }
+
+    @Test
     void removing_a_transport_closes_its_connections_and_no_others() throws Exception {
         Connection relayed = two.a.connect(two.b.id(), RELAYED);
         Connection direct = two.a.dial(two.b.id(), two.b.addresses().getFirst(), DialMode.NEW_PORT, TIMEOUT);
