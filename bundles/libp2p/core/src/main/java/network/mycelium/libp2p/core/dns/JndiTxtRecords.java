@@ -23,6 +23,8 @@ record JndiTxtRecords(String url) implements TxtRecords {
     /// JNDI joins the strings of a record with spaces, and quotes those that contain one.
     private static final Pattern STRING = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"|([^ ]+)");
 
+    // The DNS provider returns only text and deserializes nothing, and a name cannot select another provider.
+    @SuppressWarnings("BanJNDI")
     @Override
     public List<String> of(String name) throws IOException {
         if (!NAME.matcher(name).matches()) {

@@ -71,7 +71,7 @@ final class Listeners implements AutoCloseable {
                 .filter(socket -> reaches(socket.getAddress(), destination))
                 .min(Comparator.comparing((InetSocketAddress socket) ->
                                 !socket.getAddress().isAnyLocalAddress())
-                        .thenComparing(InetSocketAddress::getPort));
+                        .thenComparingInt(InetSocketAddress::getPort));
     }
 
     private static boolean reaches(InetAddress source, InetAddress destination) {
