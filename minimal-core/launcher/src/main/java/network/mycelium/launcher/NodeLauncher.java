@@ -9,6 +9,7 @@ import network.mycelium.launcher.cli.Options;
 import network.mycelium.launcher.client.ControlClient;
 import network.mycelium.launcher.framework.CoreFramework;
 import network.mycelium.launcher.home.HomeFormat;
+import network.mycelium.launcher.home.HomeReset;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.home.RestoreCommand;
 import network.mycelium.launcher.log.NodeLog;
@@ -64,6 +65,7 @@ public final class NodeLauncher {
     private static int runCore(Options options, NodeHome home, CoreChoice choice) throws LaunchException, IOException {
         NodeLog.open(home, options.interactive());
         home.tellFindings();
+        HomeReset.run(home.dir());
         var trusted = TrustedCore.read(home);
         // Always: the launcher, the framework and the key of the built-in repository are of the distribution.
         CoreManifest.Verified distribution = CoreManifest.verify(options.dist(), trusted.manifests());

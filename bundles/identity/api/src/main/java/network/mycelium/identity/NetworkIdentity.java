@@ -143,6 +143,41 @@ public interface NetworkIdentity {
     /// Tells the connected members that this node leaves, and forgets the network. Its certificate is not revoked.
     void leave() throws IdentityException;
 
+    /// What a ticket says about its network.
+    ///
+    /// @param network the network's ID
+    /// @param addresses of the issuer
+    /// @since 3.11
+    record TicketInfo(String network, PeerId issuer, List<Multiaddr> addresses, Instant expires) {}
+
+    /// Reads a ticket of any network, and checks its signature.
+    ///
+    /// @throws IdentityException INVALID if it is damaged or forged
+    /// @since 3.11
+    default TicketInfo readTicket(String ticket) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot move nodes.");
+    }
+
+    /// Admits a node by a ticket that this node issued, before that node can connect. Its [#join] then takes no use of
+    /// the ticket, and succeeds even if the ticket has expired. The caller has verified that the node requests it.
+    ///
+    /// @param name empty for the default
+    /// @param dryRun only check that it would succeed
+    /// @throws IdentityException DENIED if the ticket, the key or the name is refused
+    /// @since 3.11
+    default void redeem(String ticket, PeerId node, String name, boolean dryRun) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot move nodes.");
+    }
+
+    /// As [#leave], but keeps the audit log, and joins by this ticket after the next start. While the home has the file
+    /// `state/move`, the node joins no network.
+    ///
+    /// @param name empty for the default
+    /// @since 3.11
+    default void leaveFor(String ticket, String name) throws IdentityException {
+        throw new IdentityException(IdentityException.Kind.INVALID, "This provider cannot move nodes.");
+    }
+
     /// All members, revoked ones too, but not those that have left or expired.
     List<Member> members();
 

@@ -7,6 +7,7 @@ import java.util.ServiceLoader;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
 import network.mycelium.launcher.cli.Options;
+import network.mycelium.launcher.home.HomeReset;
 import network.mycelium.launcher.home.NodeHome;
 import org.osgi.framework.Constants;
 import org.osgi.framework.launch.Framework;
@@ -60,6 +61,7 @@ final class FelixSetup {
         config.put("felix.cm.pm", "mycelium");
         config.put("gosh.args", "--nointeractive --noshutdown");
         config.put("mycelium.home", home.dir().toString());
+        config.put(HomeReset.PROPERTY, "true");
         config.put("mycelium.dist", options.dist().toString());
         config.put("mycelium.interactive", Boolean.toString(options.interactive()));
         return config;

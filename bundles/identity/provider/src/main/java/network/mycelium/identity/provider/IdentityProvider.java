@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -20,10 +21,15 @@ import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
+import network.mycelium.identity.provider.membership.Invitations;
 import network.mycelium.identity.provider.membership.NewNetwork;
+import network.mycelium.identity.provider.membership.PendingJoin;
+import network.mycelium.identity.provider.membership.Ticket;
+import network.mycelium.identity.provider.membership.Tickets;
 import network.mycelium.identity.provider.statements.MemberProofs;
 import network.mycelium.identity.provider.statements.StatementProof;
 import network.mycelium.identity.provider.view.CharterView;
+import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
@@ -32,6 +38,7 @@ import network.mycelium.libp2p.NodeKeys;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PubSub;
 import network.mycelium.libp2p.Sealing;
+import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -48,10 +55,14 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class IdentityProvider implements NetworkIdentity {
     private static final Logger LOG = System.getLogger(IdentityProvider.class.getName());
 
+    private static final Duration JOIN_RETRY = Duration.ofSeconds(5);
+
     private final NodeServices node;
     private final NodeKeys keys;
     private final MembershipLifecycle lifecycle;
     private final Enrollment enrollment;
+    private final PendingJoin next;
+    private final ControlLoop joining = ControlLoop.every("join after a move", JOIN_RETRY, this::joinNext);
 
     // Only where validators vote in one order.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -92,6 +103,7 @@ public final class IdentityProvider implements NetworkIdentity {
         this.keys = keys;
         this.lifecycle = new MembershipLifecycle(files, node, registry);
         this.enrollment = new Enrollment(lifecycle, files, node);
+        this.next = files.pendingJoin();
     }
 
     /// Resumes on another thread, because users of a member's services need this service to be registered first.
@@ -118,6 +130,23 @@ public final class IdentityProvider implements NetworkIdentity {
 
     void resume() throws IOException {
         lifecycle.resume();
+        if (next.exists() && !next.isHeldBack()) {
+            joining.start();
+        }
+    }
+
+    private void joinNext() throws IOException, IdentityException {
+        synchronized (lifecycle) {
+            if (joining.isClosed()) {
+                return;
+            }
+            if (next.exists() && current().isEmpty()) {
+                PendingJoin.Request request = next.read();
+                join(request.ticket(), request.name());
+            }
+            next.clear();
+            joining.close();
+        }
     }
 
     private Membership membership() throws IdentityException {
@@ -218,6 +247,28 @@ public final class IdentityProvider implements NetworkIdentity {
     }
 
     @Override
+    public TicketInfo readTicket(String text) throws IdentityException {
+        Ticket ticket = Tickets.read(node.envelopes(), text);
+        return new TicketInfo(ticket.network().toString(), ticket.issuer(), ticket.addresses(), ticket.expires());
+    }
+
+    @Override
+    public void redeem(String ticket, PeerId peer, String name, boolean dryRun) throws IdentityException {
+        Invitations invitations = membership().invitations();
+        invitations.redeem(invitations.read(ticket), peer, name.isEmpty() ? MemberNames.byDefault(peer) : name, dryRun);
+    }
+
+    @Override
+    public void leaveFor(String ticket, String name) throws IdentityException {
+        String chosen = name.isEmpty() ? MemberNames.byDefault(node.host().id()) : name;
+        synchronized (lifecycle) {
+            joining.close();
+            lifecycle.leaveFor(
+                    new PendingJoin.Request(ticket, chosen), readTicket(ticket).network());
+        }
+    }
+
+    @Override
     public List<Member> members() {
         return current().map(m -> m.roster().members()).orElse(List.of());
     }
@@ -296,6 +347,7 @@ public final class IdentityProvider implements NetworkIdentity {
 
     @Deactivate
     void deactivate() {
+        joining.cancel();
         lifecycle.close();
     }
 }

@@ -8,6 +8,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.provider.membership.LeaveRecord;
+import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.identity.provider.upgrade.PendingUpgrade;
 import network.mycelium.libp2p.Connection;
 
@@ -53,6 +54,8 @@ final class MembershipLifecycle {
             pending.start();
             unregister = registry.register(pending);
         } else if (!closed && directory.hasGenesis()) {
+            // The node was stopped before it left, or after it joined.
+            directory.pendingJoin().clear();
             begin();
         }
     }
@@ -81,6 +84,10 @@ final class MembershipLifecycle {
                     "This node belongs to a network that it cannot load (`node log` shows why). `network"
                             + " leave` deletes that network's state.");
         }
+        if (directory.pendingJoin().isHeldBack()) {
+            throw new IdentityException(
+                    Kind.STATE, "This node is moving, and still has data of its former network. See `node health`.");
+        }
         directory.clear();
     }
 
@@ -101,10 +108,36 @@ final class MembershipLifecycle {
     }
 
     synchronized void leave() throws IdentityException {
-        // A node can also leave a network whose format it cannot read.
-        if (!directory.hasGenesis()) {
+        PendingJoin next = directory.pendingJoin();
+        // A node can also leave a network whose format it cannot read, or one that it is about to join.
+        if (!directory.hasGenesis() && (!next.exists() || next.isHeldBack())) {
             require();
         }
+        try {
+            next.clear();
+        } catch (IOException e) {
+            throw directory.failure(e);
+        }
+        depart();
+    }
+
+    /// @param network the ID of the ticket's network
+    synchronized void leaveFor(PendingJoin.Request request, String network) throws IdentityException {
+        Membership member = require();
+        member.audit()
+                .append(
+                        node.clock().instant(),
+                        "move",
+                        "from %s to %s".formatted(member.network().id(), network));
+        try {
+            directory.pendingJoin().write(request);
+        } catch (IOException e) {
+            throw directory.failure(e);
+        }
+        depart();
+    }
+
+    private void depart() throws IdentityException {
         Optional<Network> former = current().map(Membership::network);
         current().ifPresent(Membership::leave);
         end();

@@ -17,6 +17,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
+import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.identity.provider.membership.Ticket;
 import network.mycelium.identity.provider.upgrade.Format1Genesis;
 import network.mycelium.libp2p.Multiaddr;
@@ -88,14 +89,23 @@ record NetworkDirectory(Path path) {
         AtomicFiles.writePrivate(path.resolve(ISSUER), lines.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Deletes the directory and its content.
+    PendingJoin pendingJoin() {
+        return new PendingJoin(path);
+    }
+
+    /// Deletes the directory and its content. A node that moves to another network keeps its audit log.
     void clear() throws IdentityException {
         if (!Files.exists(path)) {
             return;
         }
+        boolean moves = pendingJoin().exists();
         try (var files = Files.walk(path)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                if (!moves
+                        || !(file.equals(path)
+                                || path.relativize(file).toString().startsWith("audit.log"))) {
+                    Files.delete(file);
+                }
             }
         } catch (IOException e) {
             throw failure(e);

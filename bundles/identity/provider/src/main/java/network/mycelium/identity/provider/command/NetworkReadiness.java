@@ -7,6 +7,7 @@ import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Deed;
+import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.identity.provider.upgrade.Format1Genesis;
 import network.mycelium.node.command.CommandRecorder;
 import network.mycelium.node.command.Readiness;
@@ -27,6 +28,7 @@ public final class NetworkReadiness implements Readiness, CommandRecorder {
     public static final class Loaded {}
 
     private final Path genesis;
+    private final PendingJoin next;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Loaded taken;
@@ -41,22 +43,33 @@ public final class NetworkReadiness implements Readiness, CommandRecorder {
 
     NetworkReadiness(Path home) {
         this.genesis = home.resolve("state/network/genesis");
+        this.next = new PendingJoin(genesis.getParent());
     }
 
     /// What forgets the network must be there for who cannot take its place in it.
     @Override
     public boolean isNeededBy(String scope, String command) {
-        return scope.equals("network") && !command.equals("leave") && !command.equals(UpgradeCommands.UPGRADE);
+        return scope.equals("network")
+                && !command.equals("leave")
+                && !command.equals(UpgradeCommands.UPGRADE)
+                && !(command.equals("join") && isMoving());
+    }
+
+    private boolean isMoving() {
+        return Files.notExists(genesis) && next.exists();
     }
 
     /// A node of no network has none to take.
     @Override
     public boolean isReady() {
-        return taken != null || Files.notExists(genesis);
+        return taken != null || (!next.exists() && Files.notExists(genesis));
     }
 
     @Override
     public String problem() {
+        if (isMoving()) {
+            return "This node is moving to another network, and has not joined it yet. See `node health`.";
+        }
         if (Format1Genesis.isIn(genesis)) {
             return "This node's network is of format 1. Run `network upgrade` on its founder; `node health` has details.";
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import network.mycelium.identity.provider.membership.LeaveRecord;
+import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -45,7 +46,11 @@ public final class MembershipCheck implements HealthCheck {
             return MembershipProblems.of(there.report(), Instant.now());
         }
         if (Files.notExists(directory.resolve("genesis"))) {
-            return new Finding(new LeaveRecord(directory).text().orElse("in no network"), List.of());
+            return new Finding(
+                    new LeaveRecord(directory).text().orElse("in no network"),
+                    new PendingJoin(directory).exists()
+                            ? List.of(new Problem(PendingJoin.PROBLEM, PendingJoin.REMEDY))
+                            : List.of());
         }
         return new Finding(
                 "loading the network",

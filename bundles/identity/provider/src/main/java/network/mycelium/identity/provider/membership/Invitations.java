@@ -5,9 +5,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.NetworkIdentity.Invitation;
+import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.audit.AuditLog;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
@@ -108,6 +110,22 @@ public final class Invitations implements JoinProtocol.Issuer {
     @Override
     public JoinProtocol.Welcome welcome(Ticket ticket, Stream from, String name) throws IdentityException {
         PeerId peer = from.peer();
+        // A node that moves was admitted in advance, and may arrive after its ticket has expired.
+        boolean late = ticket.expires().isBefore(clock.instant())
+                && documents.view(view -> view.isMember(peer))
+                && !presence.hasLeft(peer);
+        if (late) {
+            tickets.check(ticket, documents.genesis().hash(), ticket.expires());
+        } else {
+            redeem(ticket, peer, name, false);
+        }
+        return new JoinProtocol.Welcome(documents.genesis().bytes(), documents.everything());
+    }
+
+    /// Certifies a node on the terms of a ticket.
+    ///
+    /// @param dryRun only check that it would succeed
+    public void redeem(Ticket ticket, PeerId peer, String name, boolean dryRun) throws IdentityException {
         // Check the ticket first, so that a peer with a foreign ticket learns nothing else.
         tickets.check(ticket, documents.genesis().hash(), clock.instant());
         if (!isOperator()) {
@@ -121,17 +139,23 @@ public final class Invitations implements JoinProtocol.Issuer {
         sync.await(SYNC_TIMEOUT);
         // The node left, missed the answer, or has the place of a lost key. It takes a use only if its terms change.
         boolean again = documents.view(view -> view.isMember(peer));
-        if (!again) {
+        Optional<Member> changed =
+                again ? certificates.changedBy(peer, name, ticket.terms(), presence.hasLeft(peer)) : Optional.empty();
+        if (!again || changed.isPresent()) {
             tickets.checkUses(ticket);
+        }
+        if (!again) {
             certificates.checkAdmissible(peer, name);
+        }
+        if (dryRun) {
+            return;
+        }
+        if (!again) {
             tickets.use(ticket, documents.genesis().hash(), clock.instant());
             certificates.admit(peer, name, ticket.terms());
-        } else {
-            var changed = certificates.changedBy(peer, name, ticket.terms(), presence.hasLeft(peer));
-            if (changed.isPresent()) {
-                tickets.use(ticket, documents.genesis().hash(), clock.instant());
-                certificates.replace(peer, changed.get());
-            }
+        } else if (changed.isPresent()) {
+            tickets.use(ticket, documents.genesis().hash(), clock.instant());
+            certificates.replace(peer, changed.get());
         }
         audit.append(
                 clock.instant(),
@@ -141,7 +165,6 @@ public final class Invitations implements JoinProtocol.Issuer {
                         : "%s as %s, %s access"
                                 .formatted(peer, name, ticket.terms().access()));
         LOG.log(Level.INFO, "admitted {0} as {1} to {2}", peer, name, networkName());
-        return new JoinProtocol.Welcome(documents.genesis().bytes(), documents.everything());
     }
 
     private boolean isOperator() {
