@@ -54,11 +54,16 @@ public final class Exchange implements AutoCloseable {
     ///
     /// @param routing asked for what no connected peer has
     public Exchange(Host host, ContentRouting routing, BlockStore store) {
+        this(host, routing, store, UploadPolicy.MEMBERS);
+    }
+
+    /// The same for peers that get only some blocks.
+    public Exchange(Host host, ContentRouting routing, BlockStore store, UploadPolicy policy) {
         this.host = host;
         this.store = store;
         this.downloads = new Downloads(host, routing, store, partners, loop::wake);
-        this.uploads =
-                new Uploads(host, store, partners, cid -> reads.accept(cid), peer -> readers.test(peer), loop::wake);
+        this.uploads = new Uploads(
+                host, store, policy, partners, cid -> reads.accept(cid), peer -> readers.test(peer), loop::wake);
     }
 
     /// Begins to serve others, and to ask them.
@@ -148,6 +153,21 @@ public final class Exchange implements AutoCloseable {
     /// Those with whom blocks were exchanged lately, or who wait for some.
     public List<Partner> partners() {
         return partners.all(uploads::wants);
+    }
+
+    /// Bytes of blocks that peers received since the start.
+    public long sent() {
+        return partners.totalSent();
+    }
+
+    /// Bytes of requested blocks that peers sent since the start.
+    public long received() {
+        return partners.totalReceived();
+    }
+
+    /// Whether a block could come from a peer at all.
+    boolean isConnected() {
+        return !host.connections().isEmpty();
     }
 
     /// What a peer waits for is forgotten, and what is waited for here fails.

@@ -19,6 +19,8 @@ final class Partners {
     }
 
     private final SequencedMap<PeerId, Counts> counts = new LinkedHashMap<>();
+    private long totalSent;
+    private long totalReceived;
 
     private Counts of(PeerId peer) {
         Counts known = counts.get(peer);
@@ -34,10 +36,20 @@ final class Partners {
 
     synchronized void sent(PeerId peer, long bytes) {
         of(peer).sent += bytes;
+        totalSent += bytes;
     }
 
     synchronized void received(PeerId peer, long bytes) {
         of(peer).received += bytes;
+        totalReceived += bytes;
+    }
+
+    synchronized long totalSent() {
+        return totalSent;
+    }
+
+    synchronized long totalReceived() {
+        return totalReceived;
     }
 
     /// @return how often it did

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.mycelium.ipfs.core.Block;
-import network.mycelium.ipfs.core.BlockSource;
 import network.mycelium.ipfs.core.Hashes;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.ipfs.store.Hold;
@@ -18,7 +17,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 
 /// Reads related blocks from this node or from peers. Fetched blocks are stored, and protected from garbage collection
 /// while the session is open. Thread-safe.
-public final class Session implements BlockSource, AutoCloseable {
+public final class Session implements BlockSession {
     private final BlockStore store;
     private final Downloads downloads;
     private final Duration patience;

@@ -29,12 +29,13 @@ final class Uploads implements AutoCloseable {
     private static final long REST = TimeUnit.SECONDS.toNanos(10);
 
     private final BlockStore store;
+    private final UploadPolicy policy;
     private final Partners partners;
     private final PeerSenders peerSenders;
     private final Consumer<Cid> reads;
     private final Predicate<PeerId> readers;
     private final Runnable wake;
-    private final BufferBudget room = new BufferBudget(12 << 20, 4 << 20);
+    private final BufferBudget room;
     /// Guarded by this.
     private final DecisionEngine engine = new DecisionEngine();
 
@@ -46,12 +47,15 @@ final class Uploads implements AutoCloseable {
     Uploads(
             Host host,
             BlockStore store,
+            UploadPolicy policy,
             Partners partners,
             Consumer<Cid> reads,
             Predicate<PeerId> readers,
             Runnable wake) {
         this.readers = readers;
         this.store = store;
+        this.policy = policy;
+        this.room = new BufferBudget(policy.buffer(), 4 << 20);
         this.partners = partners;
         this.peerSenders = new PeerSenders(host);
         this.reads = reads;
@@ -68,7 +72,9 @@ final class Uploads implements AutoCloseable {
             unknown = engine.received(peer, wants, full);
         }
         // The disk is asked outside the lock; what comes meanwhile the engine is told by arrived().
-        List<OptionalInt> sizes = unknown.stream().map(store::size).toList();
+        List<OptionalInt> sizes = unknown.stream()
+                .map(cid -> policy.allows(peer, cid) ? store.size(cid) : OptionalInt.empty())
+                .toList();
         synchronized (this) {
             for (int i = 0; i < sizes.size(); i++) {
                 Cid cid = unknown.get(i);
@@ -83,6 +89,9 @@ final class Uploads implements AutoCloseable {
     }
 
     void arrived(Block block) {
+        if (!policy.announcesArrivals()) {
+            return;
+        }
         boolean awaited;
         synchronized (this) {
             awaited = engine.arrived(block.cid().hash(), block.data().length);
@@ -122,14 +131,21 @@ final class Uploads implements AutoCloseable {
                 throw new IOException("it may not read content any more");
             }
             List<Payload> blocks = new ArrayList<>();
-            List<Presence> presences = new ArrayList<>(answer.presences());
+            List<Presence> presences = new ArrayList<>();
+            for (Presence presence : answer.presences()) {
+                presences.add(new Presence(presence.cid(), presence.here() && policy.allows(peer, presence.cid())));
+            }
             for (Want want : answer.blocks()) {
                 store.get(want.cid())
+                        .filter(_ -> policy.allows(peer, want.cid()))
                         .ifPresentOrElse(
                                 block -> blocks.add(Payload.of(block)),
                                 () -> presences.add(new Presence(want.cid(), false)));
             }
-            peerSender.write(new Message(List.of(), false, blocks, presences, answer.pending()), place::moved);
+            peerSender.write(new Message(List.of(), false, blocks, presences, answer.pending()), bytes -> {
+                place.moved(bytes);
+                policy.throttle(bytes);
+            });
             answer.blocks().forEach(want -> reads.accept(want.cid()));
             partners.sent(
                     peer,

@@ -38,7 +38,11 @@ public final class HttpAccess implements AutoCloseable {
             Extensions extensions)
             throws IOException {
         var names = new Names(extensions.keys(), new DnsLink(settings.resolvers(), System::nanoTime));
-        var web = new Gateway(store, exchange, names, settings.content());
+        var web = extensions
+                .gateway()
+                .map(source ->
+                        new Gateway(store, source::open, new Names(source.keys(), names.domains()), settings.content()))
+                .orElseGet(() -> new Gateway(store, exchange, names, settings.content()));
         var rpc = new Rpc(
                 new RpcNode(content, store, pins, host, names, settings.agent(), settings.patience()),
                 settings.access(),

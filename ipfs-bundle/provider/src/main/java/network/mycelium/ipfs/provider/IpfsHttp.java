@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import network.mycelium.ipfs.gateway.Extensions;
+import network.mycelium.ipfs.gateway.GatewaySource;
 import network.mycelium.ipfs.gateway.HttpAccess;
 import network.mycelium.ipfs.gateway.HttpSettings;
 import network.mycelium.ipfs.gateway.dns.DnsLink;
@@ -52,9 +53,10 @@ public final class IpfsHttp implements HealthCheck, UnusableSettings {
             IpfsConfig config,
             @Reference IpfsNode node,
             @Reference Host host,
-            @Reference MutableContent mutable) {
+            @Reference MutableContent mutable,
+            @Reference GatewaySource source) {
         this(config, node, host, "mycelium/" + context.getBundle().getVersion());
-        this.extensions = mutable.extensions();
+        this.extensions = mutable.extensions().withGateway(source);
     }
 
     IpfsHttp(IpfsConfig config, IpfsNode node, Host host, String agent) {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
-import network.mycelium.ipfs.exchange.Exchange;
-import network.mycelium.ipfs.exchange.Session;
+import network.mycelium.ipfs.exchange.BlockSession;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
@@ -19,16 +19,17 @@ import network.mycelium.support.http.HttpException;
 /// The blocks of one request. Errors are those that its client is told. For one thread.
 public final class RequestBlocks implements BlockSource, AutoCloseable {
     private final HotBlocks hot;
-    private final Exchange exchange;
+    private final Function<Duration, BlockSession> sessions;
     private final Duration patience;
     private final Set<Multihash> refused;
-    private Optional<Session> session = Optional.empty();
+    private Optional<BlockSession> session = Optional.empty();
 
     /// @param patience the timeout for a block; zero reads only local blocks
     /// @param refused what this node does not give, wherever it is part of
-    public RequestBlocks(HotBlocks hot, Exchange exchange, Duration patience, Set<Multihash> refused) {
+    public RequestBlocks(
+            HotBlocks hot, Function<Duration, BlockSession> sessions, Duration patience, Set<Multihash> refused) {
         this.hot = hot;
-        this.exchange = exchange;
+        this.sessions = sessions;
         this.patience = patience;
         this.refused = refused;
     }
@@ -54,7 +55,7 @@ public final class RequestBlocks implements BlockSource, AutoCloseable {
 
     private Block fetch(Cid cid) throws IOException {
         if (session.isEmpty()) {
-            session = Optional.of(exchange.open(patience));
+            session = Optional.of(sessions.apply(patience));
         }
         long begin = System.nanoTime();
         try {
@@ -85,6 +86,6 @@ public final class RequestBlocks implements BlockSource, AutoCloseable {
 
     @Override
     public void close() {
-        session.ifPresent(Session::close);
+        session.ifPresent(BlockSession::close);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.content.NameLoopException;
 import network.mycelium.ipfs.content.NameResolver.Target;
@@ -14,6 +15,7 @@ import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.content.NotThereException;
 import network.mycelium.ipfs.content.ResolvedPath;
 import network.mycelium.ipfs.core.Hashes;
+import network.mycelium.ipfs.exchange.BlockSession;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.gateway.blocks.HotBlocks;
 import network.mycelium.ipfs.gateway.blocks.RequestBlocks;
@@ -32,15 +34,20 @@ public final class Gateway implements WebServer.Handler {
     private static final String METHODS = "GET, HEAD, OPTIONS";
 
     private final BlockStore store;
-    private final Exchange exchange;
+    private final Function<Duration, BlockSession> sessions;
     private final Names names;
     private final GatewaySettings settings;
     private final Router router;
     private final HotBlocks hot;
 
     public Gateway(BlockStore store, Exchange exchange, Names names, GatewaySettings settings) {
+        this(store, exchange::open, names, settings);
+    }
+
+    /// @param sessions opens the source of a request's blocks, with the timeout for a block
+    public Gateway(BlockStore store, Function<Duration, BlockSession> sessions, Names names, GatewaySettings settings) {
         this.store = store;
-        this.exchange = exchange;
+        this.sessions = sessions;
         this.names = names;
         this.settings = settings;
         this.router = new Router(settings.sites(), names.domains());
@@ -94,7 +101,7 @@ public final class Gateway implements WebServer.Handler {
         if (onlyCached && !store.has(site.root())) {
             throw new HttpException(412, "%s is not on this node".formatted(site.root()));
         }
-        try (var blocks = new RequestBlocks(hot, exchange, timeout, settings.refused())) {
+        try (var blocks = new RequestBlocks(hot, sessions, timeout, settings.refused())) {
             var asked = new Asked(request, blocks, route, site, target.map(Target::ttl));
             request.set("X-Ipfs-Path", route.base() + route.rest()).set("Vary", "Accept");
             Optional<Wanted> wanted = Format.of(request);

@@ -79,6 +79,11 @@ public final class IpfsNames implements MutableContent {
         return names;
     }
 
+    /// The IPNS records of the network.
+    public IpnsRecords records() {
+        return names.records();
+    }
+
     FileService files() {
         return files;
     }

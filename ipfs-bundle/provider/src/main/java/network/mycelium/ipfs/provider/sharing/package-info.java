@@ -1,0 +1,2 @@
+/// Exchanges selected content with peers outside the network.
+package network.mycelium.ipfs.provider.sharing;
