@@ -13,6 +13,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><scope>test</scope></dependency>

@@ -1,6 +1,7 @@
 package network.mycelium.ipfs;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.multiformats.Cid;
 import org.osgi.annotation.versioning.ProviderType;
@@ -25,6 +26,12 @@ public interface ExportSet extends AutoCloseable {
 
     /// Whether a block with this multihash is under a root, and may be exported. Never blocks.
     boolean contains(Cid block);
+
+    /// Reads a block from this node or from a member, and never from a [ContentOrigin].
+    ///
+    /// @return empty unless this set [contains][#contains] it
+    /// @throws IOException if no member sends it
+    Optional<byte[]> read(Cid block) throws IOException;
 
     @Override
     void close();

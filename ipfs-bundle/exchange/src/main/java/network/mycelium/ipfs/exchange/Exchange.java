@@ -39,6 +39,7 @@ public final class Exchange implements AutoCloseable {
     private final Host host;
     private final BlockStore store;
     private final Partners partners = new Partners();
+    private final ImportedBlocks imports = new ImportedBlocks();
     private final Downloads downloads;
     private final Uploads uploads;
     private final Deque<AutoCloseable> registrations = new ArrayDeque<>();
@@ -131,7 +132,21 @@ public final class Exchange implements AutoCloseable {
     ///
     /// @param patience the timeout for a block; zero reads only local blocks
     public Session open(Duration patience) {
-        return new Session(store, running ? downloads : null, patience, reads, () -> readers.test(host.id()));
+        return open(patience, imports);
+    }
+
+    /// As [#open], but the session asks no origin.
+    public Session openInNetwork(Duration patience) {
+        return open(patience, new ImportedBlocks());
+    }
+
+    private Session open(Duration patience, ImportedBlocks origins) {
+        return new Session(store, running ? downloads : null, origins, patience, reads, () -> readers.test(host.id()));
+    }
+
+    /// The origins that sessions ask for what no member sends.
+    public ImportedBlocks imports() {
+        return imports;
     }
 
     /// Tells what is read of this node's blocks from now on: what a session begins with, and what peers get.

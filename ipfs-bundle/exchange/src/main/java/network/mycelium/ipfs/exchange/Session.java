@@ -3,13 +3,17 @@ package network.mycelium.ipfs.exchange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.Hashes;
+import network.mycelium.ipfs.exchange.ImportedBlocks.Source;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.ipfs.store.Hold;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -18,24 +22,40 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 /// Reads related blocks from this node or from peers. Fetched blocks are stored, and protected from garbage collection
 /// while the session is open. Thread-safe.
 public final class Session implements BlockSession {
+    /// How long members have to send imported content before its origin is asked; longer once one has.
+    private static final Duration HEAD_START = Duration.ofMillis(300);
+
+    private static final Duration KNOWN_PROVIDER = Duration.ofSeconds(5);
+
     private final BlockStore store;
     private final Downloads downloads;
     private final Duration patience;
     private final Hold hold;
     private final AtomicReference<Consumer<Cid>> reads;
     private final BooleanSupplier mayFetch;
+    private final ImportedBlocks imports;
+    private final OriginReader origins;
+    private volatile Duration headStart = HEAD_START;
     private volatile boolean expecting;
 
     /// @param downloads null if no peers are asked
     /// @param reads told of the first block that is asked for
     /// @param mayFetch whether other nodes give blocks to this one
-    Session(BlockStore store, Downloads downloads, Duration patience, Consumer<Cid> reads, BooleanSupplier mayFetch) {
+    Session(
+            BlockStore store,
+            Downloads downloads,
+            ImportedBlocks imports,
+            Duration patience,
+            Consumer<Cid> reads,
+            BooleanSupplier mayFetch) {
         this.mayFetch = mayFetch;
         this.reads = new AtomicReference<>(reads);
         this.store = store;
         this.downloads = downloads;
         this.patience = patience;
         this.hold = store.hold();
+        this.imports = imports;
+        this.origins = new OriginReader(imports, store, this::keep, patience);
     }
 
     /// Waits for a peer that has the block, including one that connects later, until the session's timeout.
@@ -43,6 +63,12 @@ public final class Session implements BlockSession {
     /// @throws IOException saying who was asked and what they answered
     @Override
     public Block get(Cid cid) throws IOException {
+        Block block = read(cid);
+        imports.seen(block);
+        return block;
+    }
+
+    private Block read(Cid cid) throws IOException {
         if (cid.hash().code() == Multicodec.IDENTITY.code()) {
             return new Block(cid, cid.hash().digest());
         }
@@ -73,7 +99,44 @@ public final class Session implements BlockSession {
                     "%s is not on this node, and fetching content requires a valid certificate with standard access"
                             .formatted(cid));
         }
-        return downloads.get(this, cid, patience);
+        Optional<Source> source = imports.source(cid);
+        return source.isPresent() ? imported(cid, source.get()) : downloads.get(this, cid, patience);
+    }
+
+    /// Asks the members until one block does not come from them, and the origin from then on.
+    private Block imported(Cid cid, Source source) throws IOException {
+        Duration wait = headStart;
+        if (!wait.isZero()) {
+            try {
+                Block block = downloads.get(this, cid, Collections.min(List.of(wait, patience)));
+                headStart = KNOWN_PROVIDER;
+                return block;
+            } catch (IOException e) {
+                requireRunning(e);
+                headStart = Duration.ZERO;
+            }
+        }
+        try {
+            Block block = origins.get(cid, source);
+            downloads.taken(this, cid);
+            return block;
+        } catch (IOException outside) {
+            requireRunning(outside);
+            headStart = KNOWN_PROVIDER;
+            try {
+                return downloads.get(this, cid, patience);
+            } catch (IOException e) {
+                requireRunning(e);
+                throw new IOException(
+                        "%s; from the exporting network: %s".formatted(e.getMessage(), outside.getMessage()), e);
+            }
+        }
+    }
+
+    private static void requireRunning(IOException failure) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw failure;
+        }
     }
 
     @Override
@@ -83,9 +146,14 @@ public final class Session implements BlockSession {
                     .filter(cid -> cid.hash().code() != Multicodec.IDENTITY.code() && !store.has(cid))
                     .filter(cid -> Hashes.isKnown(cid.hash().code()))
                     .toList();
-            if (!missing.isEmpty()) {
+            Map<Boolean, List<Cid>> isImported = missing.stream()
+                    .collect(
+                            Collectors.partitioningBy(cid -> imports.source(cid).isPresent()));
+            origins.expect(isImported.get(true));
+            List<Cid> fromMembers = headStart.isZero() ? isImported.get(false) : missing;
+            if (!fromMembers.isEmpty()) {
                 expecting = true;
-                downloads.expect(this, missing);
+                downloads.expect(this, fromMembers);
             }
         }
     }
@@ -104,6 +172,7 @@ public final class Session implements BlockSession {
         if (downloads != null) {
             downloads.closed(this);
         }
+        origins.close();
         hold.close();
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.ipfs.ContentHolder;
+import network.mycelium.ipfs.ContentOrigin;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.ipfs.content.AddOptions;
 import network.mycelium.ipfs.content.Content;
@@ -39,6 +40,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.Designate;
 
 /// The blocks of this node and their exchange with peers, with or without a network. All other parts of the bundle
@@ -100,6 +103,15 @@ public final class IpfsNode implements ContentStore {
     public void activate() {
         exchange.start();
         announcer.start();
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    public void addOrigin(ContentOrigin origin) {
+        exchange.imports().add(origin);
+    }
+
+    public void removeOrigin(ContentOrigin origin) {
+        exchange.imports().remove(origin);
     }
 
     /// `fetch.timeout.seconds` overrides its older name, `patience.seconds`.

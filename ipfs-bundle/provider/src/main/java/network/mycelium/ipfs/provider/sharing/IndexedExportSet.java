@@ -2,6 +2,7 @@ package network.mycelium.ipfs.provider.sharing;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -71,6 +72,18 @@ final class IndexedExportSet implements ExportSet {
     public boolean contains(Cid block) {
         BlockIndex known = all;
         return !closed.get() && (known == null ? merge() : known).contains(block) && marks.allows(block);
+    }
+
+    @Override
+    public Optional<byte[]> read(Cid block) throws IOException {
+        // Waits for the list of marked blocks, so that a new mark does not break unrelated transfers.
+        marks.require(block, BlockIndex.EMPTY);
+        if (!contains(block)) {
+            return Optional.empty();
+        }
+        try (BlockSession session = sessions.get()) {
+            return Optional.of(session.get(block).data().clone());
+        }
     }
 
     private synchronized BlockIndex merge() {

@@ -111,7 +111,7 @@ public final class SharedContent implements ContentSharing, GatewaySource {
     }
 
     private BlockSession fromMembers() {
-        return node.exchange().open(node.patience());
+        return node.exchange().openInNetwork(node.patience());
     }
 
     private boolean isPrivate(Cid cid) {

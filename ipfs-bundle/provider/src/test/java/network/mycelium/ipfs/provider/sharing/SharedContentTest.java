@@ -120,6 +120,8 @@ class SharedContentTest {
         stranger.ipfs.pin(root);
 
         assertThat(stranger.ipfs.has(shared)).isTrue();
+        assertThat(exported.read(shared)).contains("shared".getBytes(UTF_8));
+        assertThat(exported.read(secret)).isEmpty();
         assertAbsent(secret);
         assertAbsent(parent);
         assertThat(exported.contains(new Cid(1, Multicodec.DAG_CBOR.code(), secret.hash())))
