@@ -123,6 +123,15 @@ public final class ProtoReader {
         return value;
     }
 
+    public long fixed64() {
+        need(1);
+        long value = 0;
+        for (int i = 7; i >= 0; i--) {
+            value = value << Byte.SIZE | buffer[valueStart + i] & 0xff;
+        }
+        return value;
+    }
+
     /// How many bytes the value of [#bytes()], [#text()] or [#message()] has: to refuse it before it is copied.
     public int length() {
         need(2);

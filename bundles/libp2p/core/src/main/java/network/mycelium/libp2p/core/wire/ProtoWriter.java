@@ -37,6 +37,15 @@ public final class ProtoWriter {
         return this;
     }
 
+    /// A number of 64 bits that always takes eight bytes.
+    public ProtoWriter fixed64(int field, long value) {
+        raw((long) field << 3 | 1);
+        for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
+            out.write((int) (value >>> shift));
+        }
+        return this;
+    }
+
     private void raw(long value) {
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
