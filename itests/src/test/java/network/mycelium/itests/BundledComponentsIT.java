@@ -133,6 +133,7 @@ public class BundledComponentsIT {
         uses.put("mesh", () -> contains(run("topology", "health"), "overall"));
         uses.put("models", () -> contains(run("model", "status"), "ONNX Runtime"));
         uses.put("mqtt", () -> assertRegistered("network.mycelium.telemetry.sensor.SensorDriver"));
+        uses.put("nat", () -> contains(run("p2p", "nat"), "reachability"));
         uses.put("ram", () -> contains(run("ram", "status"), "(none)"));
         uses.put("simulate", () -> contains(run("simulate", "growth", "--steps", "10"), "Simulated growth"));
         uses.put("spores", () -> contains(run("spore", "status"), "latent"));

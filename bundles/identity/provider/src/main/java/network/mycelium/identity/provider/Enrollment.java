@@ -7,9 +7,11 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
+import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity.Founding;
 import network.mycelium.identity.core.wire.Key;
@@ -24,6 +26,7 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
+import network.mycelium.libp2p.PeerId;
 
 /// The ways into a network: founding it, joining with a ticket, entering after a decision, and recovering it with
 /// recovery codes. The caller holds the monitor of the [MembershipLifecycle].
@@ -40,6 +43,7 @@ final class Enrollment {
     private final Host host;
     private final Envelopes envelopes;
     private final InstantSource clock;
+    private final Supplier<JoinRelay> relays;
 
     Enrollment(MembershipLifecycle lifecycle, NetworkDirectory directory, NodeServices node) {
         this.lifecycle = lifecycle;
@@ -47,6 +51,7 @@ final class Enrollment {
         this.host = node.host();
         this.envelopes = node.envelopes();
         this.clock = node.clock();
+        this.relays = node.relays();
     }
 
     Founding init(String name, boolean recovery, OptionalInt threshold, String founder) throws IdentityException {
@@ -129,20 +134,22 @@ final class Enrollment {
     }
 
     private JoinProtocol.Welcome askIssuer(Ticket ticket, String text, String name) throws IdentityException {
-        Connection connection;
-        try {
-            connection = host.connect(ticket.issuer(), ticket.addresses());
+        JoinRelay relay = ticket.relayPass().length == 0 ? null : relays.get();
+        // Membership is proven when a connection opens, so the member needs new ones, also to the relays.
+        try (Connection connection = relay == null
+                ? host.connect(ticket.issuer(), ticket.addresses())
+                : relay.connect(ticket.issuer(), ticket.addresses(), ticket.relayPass())) {
+            return JoinProtocol.ask(connection, text, name);
         } catch (IOException e) {
             throw new IdentityException(
                     Kind.UNREACHABLE,
                     "The ticket's issuer is unreachable: %s. Start that node and retry.".formatted(e.getMessage()),
                     e);
-        }
-        try {
-            return JoinProtocol.ask(connection, text, name);
         } finally {
-            // Membership is proven when a connection opens, so the member needs a new one.
-            connection.close();
+            ticket.addresses().stream()
+                    .filter(Multiaddr::isRelayed)
+                    .flatMap(address -> address.value(Multiaddr.Protocol.P2P).stream())
+                    .forEach(peer -> host.disconnect(PeerId.parse(peer)));
         }
     }
 

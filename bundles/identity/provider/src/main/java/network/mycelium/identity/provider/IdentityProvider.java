@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.Network;
@@ -47,6 +48,7 @@ import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.metatype.annotations.Designate;
 
 /// The [NetworkIdentity] service. The directory `state/network` determines which network this node belongs to.
@@ -67,6 +69,12 @@ public final class IdentityProvider implements NetworkIdentity {
     // Only where validators vote in one order.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile QuorumEngine engine;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    volatile JoinRelay relay;
 
     private volatile Timing timing = Timing.DEFAULT;
 
@@ -99,7 +107,7 @@ public final class IdentityProvider implements NetworkIdentity {
             InstantSource clock,
             MemberRegistry registry) {
         var files = new NetworkDirectory(directory);
-        this.node = new NodeServices(host, pubSub, envelopes, sealing, clock, () -> timing, () -> engine);
+        this.node = new NodeServices(host, pubSub, envelopes, sealing, clock, () -> timing, () -> engine, () -> relay);
         this.keys = keys;
         this.lifecycle = new MembershipLifecycle(files, node, registry);
         this.enrollment = new Enrollment(lifecycle, files, node);

@@ -2,6 +2,7 @@ package network.mycelium.identity.provider;
 
 import java.time.InstantSource;
 import java.util.function.Supplier;
+import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.QuorumEngine;
 import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.libp2p.Envelopes;
@@ -12,6 +13,7 @@ import network.mycelium.libp2p.Sealing;
 /// What a membership needs from the node.
 ///
 /// @param engines supplies null while this node has no consensus engine
+/// @param relays supplies null while this node cannot join through a relay
 record NodeServices(
         Host host,
         PubSub pubSub,
@@ -19,4 +21,5 @@ record NodeServices(
         Sealing sealing,
         InstantSource clock,
         Supplier<Timing> timing,
-        Supplier<QuorumEngine> engines) {}
+        Supplier<QuorumEngine> engines,
+        Supplier<JoinRelay> relays) {}

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.document.Statement;
@@ -53,6 +54,9 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     /// Members of format 1 use it to fetch the upgraded network, before they can prove their membership.
     public static final String UPGRADE_PROTOCOL = "/mycelium/upgrade/1.0.0";
 
+    /// An AutoNAT server dials back with a temporary key. Only the component `nat` offers this protocol.
+    private static final String DIAL_BACK_PROTOCOL = "/libp2p/autonat/2/dial-back";
+
     private static final String DOMAIN = "mycelium-membership";
     private static final byte[] TYPE = {};
     private static final int MAX_HELLO = 256;
@@ -79,7 +83,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
 
     @Override
     public Set<String> protocols() {
-        return Set.of(PROTOCOL, JoinProtocol.PROTOCOL, UPGRADE_PROTOCOL);
+        return Set.of(PROTOCOL, JoinProtocol.PROTOCOL, UPGRADE_PROTOCOL, JoinRelay.PROTOCOL, DIAL_BACK_PROTOCOL);
     }
 
     @Override

@@ -21,6 +21,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param id what makes it one of the issuer's
 /// @param issuer the node that it is shown to, by whom it is signed
 /// @param terms the certificate that it is good for, whose name the joining node chooses
+/// @param relayPass what the issuer's relays accept in place of the ticket; empty if the issuer has no relay
 public record Ticket(
         String name,
         Hash network,
@@ -29,14 +30,15 @@ public record Ticket(
         PeerId issuer,
         List<Multiaddr> addresses,
         Instant expires,
-        CertificateTerms terms) {
+        CertificateTerms terms,
+        byte[] relayPass) {
     static final int MAX_ADDRESSES = 16;
 
     /// With further addresses of its issuer.
     Ticket at(List<Multiaddr> more) {
         List<Multiaddr> all =
                 Stream.concat(addresses.stream(), more.stream()).distinct().toList();
-        return new Ticket(name, network, tip, id, issuer, all, expires, terms);
+        return new Ticket(name, network, tip, id, issuer, all, expires, terms, relayPass);
     }
 
     byte[] toBytes() {
@@ -48,7 +50,8 @@ public record Ticket(
                 .text(5, id)
                 .varint(6, expires.toEpochMilli());
         addresses.forEach(address -> out.text(7, address.toString()));
-        return out.message(8, terms.write()).toBytes();
+        out.message(8, terms.write());
+        return (relayPass.length == 0 ? out : out.bytes(9, relayPass)).toBytes();
     }
 
     /// @throws IllegalArgumentException if it is none
@@ -62,6 +65,7 @@ public record Ticket(
         long expires = 0;
         List<Multiaddr> addresses = new ArrayList<>();
         CertificateTerms terms = CertificateTerms.NONE;
+        byte[] relayPass = {};
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> name = in.utf8();
@@ -76,6 +80,7 @@ public record Ticket(
                     }
                 }
                 case 8 -> terms = CertificateTerms.read(in.message());
+                case 9 -> relayPass = in.bytes();
                 default -> {}
             }
         }
@@ -90,6 +95,7 @@ public record Ticket(
                 issuer,
                 addresses,
                 Instant.ofEpochMilli(expires),
-                terms);
+                terms,
+                relayPass);
     }
 }

@@ -15,10 +15,13 @@ import java.util.Map;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
+import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
+import network.mycelium.identity.provider.presence.AnnouncedAddresses;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
+import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// The tickets that this node gave out and how often each may still be used, in a file. Thread-safe.
 public final class Tickets {
@@ -79,14 +82,20 @@ public final class Tickets {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         String id = HexFormat.of().formatHex(random);
-        List<Multiaddr> told = addresses.stream().limit(Ticket.MAX_ADDRESSES).toList();
-        var ticket = new Ticket(name, network, tip, id, envelopes.self(), told, expires, terms);
+        List<Multiaddr> told = AnnouncedAddresses.limit(addresses, Ticket.MAX_ADDRESSES);
+        byte[] pass = told.stream().anyMatch(Multiaddr::isRelayed) ? relayPass(network, expires) : new byte[0];
+        var ticket = new Ticket(name, network, tip, id, envelopes.self(), told, expires, terms, pass);
         left.put(id, new Left(uses, expires.toEpochMilli()));
         save();
         return PREFIX
                 + Base64.getUrlEncoder()
                         .withoutPadding()
                         .encodeToString(envelopes.seal(DOMAIN, TYPE, ticket.toBytes()));
+    }
+
+    private byte[] relayPass(Hash network, Instant expires) {
+        var pass = new ProtoWriter().bytes(1, network.bytes()).varint(2, expires.toEpochMilli());
+        return envelopes.seal(JoinRelay.PASS_DOMAIN, TYPE, pass.toBytes());
     }
 
     /// Reads a ticket of any issuer.

@@ -23,7 +23,7 @@ record MemberMetadata(List<Multiaddr> addresses, byte[] report, boolean left, bo
 
     byte[] toBytes() {
         var out = new ProtoWriter();
-        addresses.stream().limit(MAX_ADDRESSES).forEach(address -> out.bytes(1, address.bytes()));
+        AnnouncedAddresses.limit(addresses, MAX_ADDRESSES).forEach(address -> out.bytes(1, address.bytes()));
         out.bytes(2, report);
         Fields.put(out, 3, left);
         Fields.put(out, 4, compacts);

@@ -132,7 +132,8 @@ class MembershipMessagesTest {
                 ALICE.self(),
                 List.of(Multiaddr.parse("/ip4/192.0.2.1/tcp/4001")),
                 Instant.parse("2030-01-01T00:00:00Z"),
-                terms);
+                terms,
+                new byte[0]);
         VectorPage.check(
                 "join.md",
                 Map.of(
