@@ -8,4 +8,6 @@ import java.util.List;
 /// @param nodes peer ids from which connections may come; empty for all
 /// @param machines whether processes outside of containers may, even if containers are restricted
 /// @param namespaces whose containers may
-public record Access(List<String> services, List<String> nodes, boolean machines, List<String> namespaces) {}
+/// @param networks other networks whose clients may, by the names of their agreements
+public record Access(
+        List<String> services, List<String> nodes, boolean machines, List<String> namespaces, List<String> networks) {}

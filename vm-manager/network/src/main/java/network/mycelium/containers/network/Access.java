@@ -10,7 +10,9 @@ import java.util.Set;
 /// @param nodes from which connections may come; empty for all
 /// @param machines whether processes outside of containers may, even if containers are restricted
 /// @param namespaces whose containers may
-public record Access(Set<String> services, Set<String> nodes, boolean machines, Set<String> namespaces) {
+/// @param networks other networks whose clients may; empty for all, unless containers are restricted
+public record Access(
+        Set<String> services, Set<String> nodes, boolean machines, Set<String> namespaces, Set<String> networks) {
     /// Every client that reaches the address.
     public static final Access ALL = new Access(Set.of(), Set.of(), true);
 
@@ -18,6 +20,11 @@ public record Access(Set<String> services, Set<String> nodes, boolean machines, 
         services = Set.copyOf(services);
         nodes = Set.copyOf(nodes);
         namespaces = Set.copyOf(namespaces);
+        networks = Set.copyOf(networks);
+    }
+
+    public Access(Set<String> services, Set<String> nodes, boolean machines, Set<String> namespaces) {
+        this(services, nodes, machines, namespaces, Set.of());
     }
 
     public Access(Set<String> services, Set<String> nodes, boolean machines) {
@@ -33,6 +40,20 @@ public record Access(Set<String> services, Set<String> nodes, boolean machines, 
     /// @param address of the replica that the client is, if it has one
     public record Source(
             String node, String service, boolean machine, boolean published, Optional<InetAddress> address) {
+        /// No service's key starts with it, so earlier versions admit such a client only to an unrestricted service.
+        private static final String NETWORK = "@";
+
+        /// A client in another network.
+        ///
+        /// @param node the bridge
+        public static Source ofNetwork(String node, String network) {
+            return new Source(node, NETWORK + network, false);
+        }
+
+        Optional<String> network() {
+            return service.startsWith(NETWORK) ? Optional.of(service.substring(NETWORK.length())) : Optional.empty();
+        }
+
         public Source(String node, String service, boolean machine) {
             this(node, service, machine, false, Optional.empty());
         }
@@ -46,6 +67,9 @@ public record Access(Set<String> services, Set<String> nodes, boolean machines, 
     public boolean allows(Source source) {
         if (!nodes.isEmpty() && !nodes.contains(source.node())) {
             return false;
+        }
+        if (source.network().isPresent() && !networks.isEmpty()) {
+            return networks.contains(source.network().get());
         }
         if (source.published() || (services.isEmpty() && namespaces.isEmpty())) {
             return true;

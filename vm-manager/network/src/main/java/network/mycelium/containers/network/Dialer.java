@@ -10,4 +10,11 @@ public interface Dialer {
     /// @param limit how long it may take
     /// @throws IOException if the node cannot be reached in time
     ByteStream open(String node, Duration limit) throws IOException;
+
+    /// Connects to a service of another network, whose only replica is [Replica#IMPORTED].
+    ///
+    /// @param service its key
+    default ByteStream openImported(String service, ServicePort port) throws IOException {
+        throw new IOException("This node imports no services");
+    }
 }

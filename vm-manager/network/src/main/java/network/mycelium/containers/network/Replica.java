@@ -25,6 +25,9 @@ public record Replica(
         double load,
         int weight,
         Set<String> operations) {
+    /// Stands for all replicas of another network's service.
+    public static final Replica IMPORTED = elsewhere("imported", "another network", 0);
+
     public Replica {
         operations = Set.copyOf(operations);
         if (weight < 1) {
@@ -40,6 +43,10 @@ public record Replica(
     /// A replica that serves, on another node.
     public static Replica elsewhere(String name, String node, long revision) {
         return new Replica(name, node, Optional.empty(), Optional.empty(), true, revision, 0, 1, Set.of());
+    }
+
+    public boolean isImported() {
+        return node.equals(IMPORTED.node);
     }
 
     public Replica serving(boolean now) {

@@ -87,6 +87,24 @@ public record ServiceView(
         return all;
     }
 
+    /// Whether it belongs to another network. Its key is then its whole DNS name.
+    public boolean isImported() {
+        return replicas.stream().anyMatch(Replica::isImported);
+    }
+
+    /// Without published ports.
+    public ServiceView unpublished() {
+        var rest = new Exposure(
+                List.of(),
+                exposure.planned(),
+                exposure.blocks(),
+                exposure.aliases(),
+                exposure.headless(),
+                exposure.externalName(),
+                exposure.borrowed());
+        return new ServiceView(name, namespace, address, ports, policy, access, wanted, replicas, rest);
+    }
+
     public ServiceView with(List<Replica> others) {
         return new ServiceView(name, namespace, address, ports, policy, access, wanted, others, exposure);
     }

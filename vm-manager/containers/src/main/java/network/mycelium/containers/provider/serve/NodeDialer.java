@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
+import network.mycelium.containers.network.ServicePort;
 import network.mycelium.containers.provider.directory.AnnouncedReplica;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
@@ -16,7 +17,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 
 /// Opens streams to replicas on other nodes, on the connections that are there. Thread-safe.
-record NodeDialer(Host host) implements Dialer {
+record NodeDialer(Host host, ImportedServices imports) implements Dialer {
     static final String PROTOCOL = AnnouncedReplica.PROTOCOL;
 
     @Override
@@ -25,6 +26,11 @@ record NodeDialer(Host host) implements Dialer {
         Connection there = host.connection(peer).orElse(null);
         Stream stream = there != null ? there.open(PROTOCOL) : dial(peer, limit);
         return new StreamBytes(stream);
+    }
+
+    @Override
+    public ByteStream openImported(String service, ServicePort port) throws IOException {
+        return imports.open(service, port);
     }
 
     /// A peer that is not connected may be unreachable, which takes long to detect.

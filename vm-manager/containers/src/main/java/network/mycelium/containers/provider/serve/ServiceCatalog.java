@@ -16,6 +16,12 @@ final class ServiceCatalog {
         Deployment deployment() {
             return facts.deployment();
         }
+
+        /// False for a VM and for an external name.
+        boolean isProxied() {
+            return deployment().machine().isEmpty()
+                    && deployment().discovery().externalName().isEmpty();
+        }
     }
 
     private Map<String, Served> served = Map.of();

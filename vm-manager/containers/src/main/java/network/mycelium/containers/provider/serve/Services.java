@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +24,7 @@ import network.mycelium.containers.network.dns.Dns;
 import network.mycelium.containers.network.dns.DnsSettings;
 import network.mycelium.containers.network.endpoint.EndpointSettings;
 import network.mycelium.containers.network.endpoint.Endpoints;
+import network.mycelium.containers.network.endpoint.ForeignClient;
 import network.mycelium.containers.provider.ContainersConfig;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
@@ -50,6 +52,10 @@ public final class Services {
     private static final Logger LOG = System.getLogger(Services.class.getName());
     /// Changes are told; this is for what nobody tells.
     private static final long LOOK_MILLIS = 1_000;
+
+    final ImportedServices imports;
+    /// Called after this network's services changed.
+    final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
 
     private final Engine engine;
     private final LocalDeployments deployments;
@@ -99,7 +105,8 @@ public final class Services {
         this.unready = new UnreadyReplicas(directory::registerUnready);
         this.portProblems = new PortProblems(directory);
         this.presence = presence;
-        this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host));
+        this.imports = new ImportedServices(engine.addresses());
+        this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host, imports));
         this.listening.add(deployments.listen(news::release));
         this.listening.add(directory.watchPacked(news::release));
         this.listening.add(presence.listen(news::release));
@@ -128,7 +135,7 @@ public final class Services {
                     named = domain;
                     names.ifPresent(Services::close);
                     names = names(gateway.get(), named);
-                    names.ifPresent(dns -> dns.serveOnly(all()));
+                    name(all());
                 }
                 try {
                     refresh(gateway.isPresent());
@@ -178,19 +185,23 @@ public final class Services {
         Map<String, Served> before = served.get();
         // First, because a new service may need their published ports.
         before.keySet().stream().filter(key -> !now.containsKey(key)).forEach(endpoints::drop);
-        if (isReached) {
-            Set<String> failing = endpoints.problems().keySet();
-            now.forEach((key, each) -> {
-                if (!each.equals(before.get(key)) || failing.contains(key)) {
-                    serve(each);
-                }
-            });
-            if (!now.equals(before)) {
-                names.ifPresent(dns ->
-                        dns.serveOnly(now.values().stream().map(Served::view).toList()));
+        boolean changed = !now.equals(before);
+        List<ServiceView> views = now.values().stream().map(Served::view).toList();
+        // Before the own services, because one of them may need the address of an import.
+        boolean imported = isReached && imports.refresh(endpoints, views, changed);
+        Set<String> failing = endpoints.problems().keySet();
+        now.forEach((key, each) -> {
+            if (!each.equals(before.get(key)) || failing.contains(key)) {
+                serve(each, isReached);
             }
+        });
+        if (changed || imported) {
+            name(views);
         }
         served.set(now);
+        if (changed) {
+            listeners.forEach(Runnable::run);
+        }
         announce(local);
         if (isReached) {
             lead(now.values().stream()
@@ -200,13 +211,19 @@ public final class Services {
         }
     }
 
-    private void serve(Served service) {
-        Deployment deployment = service.deployment();
-        if (deployment.machine().isEmpty()
-                && deployment.discovery().externalName().isEmpty()) {
+    private void name(List<ServiceView> own) {
+        List<ServiceView> all = new ArrayList<>(own);
+        all.addAll(imports.views());
+        names.ifPresent(dns -> dns.serveOnly(all, imports.domains()));
+    }
+
+    private void serve(Served service, boolean isReached) {
+        if (!service.isProxied()) {
+            endpoints.drop(service.deployment().key());
+        } else if (isReached) {
             endpoints.serve(service.view());
         } else {
-            endpoints.drop(deployment.key());
+            endpoints.serveWithoutAddress(service.view());
         }
     }
 
@@ -280,6 +297,20 @@ public final class Services {
         endpoints.take(stream.peer().toString(), new StreamBytes(stream));
     }
 
+    void take(ForeignClient client) throws IOException {
+        endpoints.take(client);
+    }
+
+    void wake() {
+        news.release();
+    }
+
+    /// The part of [#all] that other networks can use.
+    List<ServiceView> proxied() {
+        return new TreeMap<>(served.get())
+                .values().stream().filter(Served::isProxied).map(Served::view).toList();
+    }
+
     /// All services with their replicas, as this node knows them, in the order of their keys.
     public List<ServiceView> all() {
         return new TreeMap<>(served.get()).values().stream().map(Served::view).toList();
@@ -299,6 +330,7 @@ public final class Services {
         machinesProblem.ifPresent(why -> problems.put("any VM", why));
         portsProblem.ifPresent(why -> problems.put("any undeclared port", why));
         recordProblem.ifPresent(why -> problems.put("any new replica", why));
+        imports.problem().ifPresent(why -> problems.put("any new import", why));
         return problems;
     }
 

@@ -125,7 +125,12 @@ final class Views {
             namespaces.add(deployment.namespace());
             namespaces.addAll(tenant.get());
         }
-        return new Access(Set.copyOf(written.services()), Set.copyOf(written.nodes()), written.machines(), namespaces);
+        return new Access(
+                Set.copyOf(written.services()),
+                Set.copyOf(written.nodes()),
+                written.machines(),
+                namespaces,
+                Set.copyOf(written.networks()));
     }
 
     /// A port that is published twice is listed once.

@@ -262,8 +262,10 @@ final class DeploymentReader {
         }
         List<String> namespaces = fields.texts("namespaces", MOST_ITEMS);
         DiscoveryReader.check(fields, "namespaces", namespaces, LABEL, "a namespace");
-        var access =
-                new Access(services, fields.texts("nodes", MOST_ITEMS), fields.truth("machines", true), namespaces);
+        List<String> networks = fields.texts("networks", MOST_ITEMS);
+        DiscoveryReader.check(fields, "networks", networks, LABEL, "the name of a federated network");
+        var access = new Access(
+                services, fields.texts("nodes", MOST_ITEMS), fields.truth("machines", true), namespaces, networks);
         fields.done();
         return access;
     }

@@ -75,8 +75,10 @@ final class DiscoveryReader {
         if (fields.has("machine") && (headless || publishes)) {
             throw fields.fault(headless ? "headless" : "ports", "a VM can be neither headless nor published");
         }
-        if (fields.has("machine") && fields.object("access").has("namespaces")) {
-            throw fields.fault("access.namespaces", "access rules do not apply to a VM; use its own firewall");
+        for (String rule : List.of("namespaces", "networks")) {
+            if (fields.has("machine") && fields.object("access").has(rule)) {
+                throw fields.fault("access." + rule, "access rules do not apply to a VM; use its own firewall");
+            }
         }
         Optional<Backends> backends = fields.choice("kind", Kind.DEPLOYMENT) == Kind.SERVICE
                 ? Optional.of(backends(fields, ports, headless))

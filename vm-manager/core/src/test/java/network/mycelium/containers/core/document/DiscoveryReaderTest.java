@@ -20,7 +20,7 @@ class DiscoveryReaderTest {
     @Test
     void a_port_can_be_published_at_several_places() {
         Document document = read("""
-                'image':'nginx','aliases':['My_Web'],'headless':true,'access':{'namespaces':['shop']},
+                'image':'nginx','aliases':['My_Web'],'headless':true,'access':{'namespaces':['shop'],'networks':['bob']},
                 'ports':[{'port':80,'published':8080,'publishedAddress':'0.0.0.0'},
                          {'port':80,'published':81,'publishedAddress':'127.0.0.1'},
                          {'port':53,'protocol':'udp','published':8080}]""");
@@ -31,6 +31,7 @@ class DiscoveryReaderTest {
         assertThat(web.discovery().aliases()).containsExactly("my_web");
         assertThat(web.discovery().headless()).isTrue();
         assertThat(web.access().namespaces()).containsExactly("shop");
+        assertThat(web.access().networks()).containsExactly("bob");
     }
 
     @Test

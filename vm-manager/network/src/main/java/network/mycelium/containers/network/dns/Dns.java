@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -41,6 +42,7 @@ import org.xbill.DNS.TextParseException;
 /// | `web-1.web.default.svc.cluster.local` | that of one replica |
 /// | an alias, or the host name `web-1`, in the namespace | the same |
 /// | `_http._tcp.web.default.svc.cluster.local` | its port, as SRV |
+/// | `web.default.svc.acme.internal` | the local address of another network's service |
 /// | an address, backwards, in `in-addr.arpa` | the name |
 ///
 /// Threading: thread-safe.
@@ -63,13 +65,14 @@ public final class Dns implements AutoCloseable {
     private final ServerSocket server;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final Map<String, ServiceView> services = new HashMap<>();
+    private Set<String> foreign = Set.of();
     private volatile Zone zone;
 
     /// @throws IOException if its address and port are another's
     public Dns(DnsSettings settings) throws IOException {
         this.settings = settings;
         forwarder = new Forwarder(settings.resolvers());
-        zone = new Zone(settings.domain(), services.values());
+        zone = new Zone(settings.domain(), services.values(), foreign);
         server = new ServerSocket();
         try {
             server.bind(settings.address());
@@ -92,20 +95,28 @@ public final class Dns implements AutoCloseable {
     /// Knows a service from now on as it is here.
     public synchronized void serve(ServiceView service) {
         services.put(service.key(), service);
-        zone = new Zone(settings.domain(), services.values());
+        zone = new Zone(settings.domain(), services.values(), foreign);
     }
 
     /// Knows these services from now on, and no others.
     public synchronized void serveOnly(Collection<ServiceView> all) {
         services.clear();
         all.forEach(service -> services.put(service.key(), service));
-        zone = new Zone(settings.domain(), services.values());
+        zone = new Zone(settings.domain(), services.values(), foreign);
+    }
+
+    /// As [#serveOnly(Collection)], with imported services.
+    ///
+    /// @param domains of other networks; no name below them is forwarded
+    public synchronized void serveOnly(Collection<ServiceView> all, Set<String> domains) {
+        foreign = Set.copyOf(domains);
+        serveOnly(all);
     }
 
     /// @param service its [ServiceView#key()]
     public synchronized void drop(String service) {
         services.remove(service);
-        zone = new Zone(settings.domain(), services.values());
+        zone = new Zone(settings.domain(), services.values(), foreign);
     }
 
     private void receive() {

@@ -46,6 +46,7 @@ final class Zone {
     }
 
     private final String suffix;
+    private final Set<String> foreign;
     /// By names without `.svc.DOMAIN`.
     private final Map<String, Host> hosts = new HashMap<>();
 
@@ -57,7 +58,10 @@ final class Zone {
     private final Map<InetAddress, String> namespaces = new HashMap<>();
 
     /// A service's name wins over an alias, and an alias over a replica's host name.
-    Zone(String domain, Collection<ServiceView> services) {
+    ///
+    /// @param foreign the domains of imported services, such as `svc.acme.internal`
+    Zone(String domain, Collection<ServiceView> services, Set<String> foreign) {
+        this.foreign = foreign;
         suffix = ".svc." + domain;
         Map<String, Host> aliases = new HashMap<>();
         Map<String, Host> replicas = new HashMap<>();
@@ -166,9 +170,16 @@ final class Zone {
         if (whole && above.contains(shorter)) {
             return Optional.of(Answer.of(Rcode.NOERROR));
         }
+        if (isForeign(name)) {
+            return Optional.of(Answer.of(above.contains(name) ? Rcode.NOERROR : Rcode.NXDOMAIN));
+        }
         // Nobody outside knows a name of one word, or ours.
         boolean ours = whole || name.indexOf('.') < 0 || name.endsWith(suffix.substring(".svc".length()));
         return ours ? Optional.of(Answer.of(Rcode.NXDOMAIN)) : Optional.empty();
+    }
+
+    private boolean isForeign(String name) {
+        return foreign.stream().anyMatch(domain -> name.endsWith("." + domain));
     }
 
     private Host find(String name, InetAddress client) {
@@ -178,7 +189,7 @@ final class Zone {
     }
 
     private Name absolute(String name) throws TextParseException {
-        return Name.fromString(name + suffix, Name.root);
+        return Name.fromString(isForeign(name) ? name : name + suffix, Name.root);
     }
 
     private Answer answer(Name owner, int type, Host host) throws TextParseException {

@@ -133,6 +133,20 @@ public final class Endpoints implements AutoCloseable {
     /// Serves it from now on as it is here: called for a new service, and again with each change of its replicas.
     /// What is open stays open. If an address cannot be had, [#problems()] says why, and it is tried again.
     public synchronized void serve(ServiceView service) {
+        ServiceEndpoint endpoint = endpoint(service);
+        common.addresses().put(service);
+        if (host.isEmpty() && isPublishedHere(service)) {
+            host = HostAddresses.now();
+        }
+        listen(endpoint, places(service));
+    }
+
+    /// As [#serve], but only for [foreign clients][#take(ForeignClient)], on a node without the services' addresses.
+    public synchronized void serveWithoutAddress(ServiceView service) {
+        endpoint(service.unpublished());
+    }
+
+    private ServiceEndpoint endpoint(ServiceView service) {
         ServiceEndpoint endpoint = services.get(service.key());
         if (endpoint == null) {
             endpoint = new ServiceEndpoint(common, service);
@@ -141,11 +155,7 @@ public final class Endpoints implements AutoCloseable {
         } else {
             endpoint.update(service);
         }
-        common.addresses().put(service);
-        if (host.isEmpty() && isPublishedHere(service)) {
-            host = HostAddresses.now();
-        }
-        listen(endpoint, places(service));
+        return endpoint;
     }
 
     /// Ends the service on this node, with all its connections.
@@ -180,6 +190,17 @@ public final class Endpoints implements AutoCloseable {
     /// @param node who opened it: a member, known by its connection
     public void take(String node, ByteStream stream) {
         inbound.take(node, stream);
+    }
+
+    /// Serves a client in another network. Returns when its connection has ended.
+    ///
+    /// @throws Refused if the service or its port does not exist, is an import, or does not admit the network
+    public void take(ForeignClient client) throws IOException {
+        ServiceEndpoint endpoint = services.get(client.service());
+        if (endpoint == null || endpoint.service().isImported()) {
+            throw new Refused("There is no service " + client.service());
+        }
+        client.connect(common, endpoint);
     }
 
     /// Why a service is not reached on this node: by its key, in words for people.

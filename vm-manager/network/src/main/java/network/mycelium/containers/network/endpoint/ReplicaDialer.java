@@ -96,6 +96,9 @@ final class ReplicaDialer implements AutoCloseable {
 
     /// Asks the replica's node for a connection.
     ByteStream elsewhere(ServiceView service, Replica replica, Request request) throws IOException {
+        if (replica.isImported()) {
+            return remote.openImported(service.key(), request.port());
+        }
         ByteStream stream = remote.open(replica.node(), settings.dialLimit());
         try {
             stream.timeout(settings.dialLimit());

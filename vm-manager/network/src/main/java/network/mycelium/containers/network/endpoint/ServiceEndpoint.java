@@ -255,7 +255,7 @@ final class ServiceEndpoint {
                 .filter(each -> each.protocol() == Protocol.TCP)
                 .findFirst();
         for (Replica replica : chooser.candidates()) {
-            if (port.isEmpty()) {
+            if (port.isEmpty() || replica.isImported()) {
                 chooser.forgive(replica);
             } else {
                 Thread.ofVirtual().name("endpoint-health").start(() -> check(replica, port.get()));

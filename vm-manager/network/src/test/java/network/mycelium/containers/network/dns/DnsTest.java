@@ -96,6 +96,29 @@ class DnsTest {
     }
 
     @Test
+    void an_import_has_its_whole_name_only_and_its_domain_is_not_forwarded() throws IOException {
+        var imported = new ServiceView(
+                "web",
+                "shop.svc.acme.internal",
+                InetAddress.ofLiteral("10.96.0.32"),
+                List.of(new ServicePort("http", 80, 80, Protocol.TCP)),
+                EndpointPolicy.DEFAULT,
+                Access.ALL,
+                1,
+                List.of(Replica.IMPORTED));
+        dns.serveOnly(List.of(imported), Set.of("svc.acme.internal"));
+
+        assertThat(answers("web.shop.svc.acme.internal", Type.A)).containsExactly("10.96.0.32");
+        assertThat(answers("_http._tcp.web.shop.svc.acme.internal", Type.SRV))
+                .containsExactly("0 1 80 web.shop.svc.acme.internal.");
+        assertThat(answers("32.0.96.10.in-addr.arpa", Type.PTR)).containsExactly("web.shop.svc.acme.internal.");
+        assertThat(code("web")).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(code("db.shop.svc.acme.internal")).isEqualTo(Rcode.NXDOMAIN);
+        // This server has no resolver to forward to.
+        assertThat(code("db.shop.svc.other.internal")).isEqualTo(Rcode.REFUSED);
+    }
+
+    @Test
     void services_and_replicas_have_names() throws Exception {
         // The replica's container has the address that asks, so its namespace need not be named.
         for (String name : List.of("web.shop.svc.cluster.local", "WEB.shop.svc", "web.shop", "web")) {
@@ -179,7 +202,7 @@ class DnsTest {
             }
             return;
         }
-        byte[] answer = new Zone("cluster.local", List.of())
+        byte[] answer = new Zone("cluster.local", List.of(), Set.of())
                 .answer(question, LOOPBACK)
                 .orElse(Answer.of(Rcode.REFUSED))
                 .to(question, 512, false);
