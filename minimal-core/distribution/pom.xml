@@ -72,6 +72,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>market</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>mesh</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulate</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>federation</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>capsules.api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>jobs</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>wasm</artifactId><version>${project.version}</version><scope>provided</scope></dependency>

@@ -121,6 +121,7 @@ public class BundledComponentsIT {
         uses.put("bft", () -> contains(run("bft", "status"), "no validators"));
         uses.put("containers", () -> contains(run("container", "images"), "(none)"));
         uses.put("dashboard", () -> contains(get("/dashboard/"), "<title>Mycelium</title>"));
+        uses.put("federation", () -> contains(run("federation", "status"), "controlled"));
         uses.put("greeter", () -> contains(run("greeter:greet", "Ada"), "Hello, Ada!"));
         uses.put("http", () -> contains(run("http", "status"), port("http")));
         uses.put("ipfs", this::useIpfs);

@@ -80,6 +80,7 @@ class CertificateRightsIT {
                             .varint(3, 80)
                             .bytes(7, new byte[4])
                             .toBytes())),
+            entry("/mycelium/federation/member/1 follow a bridge; open streams to other networks", ask(new byte[0])),
             entry("/mycelium/packets/1 send packets to a VM", tell()),
             entry("/mycelium/market/1 offer, request and broker capacity", ask(new byte[0])),
             entry("/mycelium/market-query/1 read offers, rounds and grants", ask(new byte[0])),
@@ -198,6 +199,7 @@ class CertificateRightsIT {
                 "ram",
                 "trust",
                 "market",
+                "federation",
                 "mesh",
                 "simulate",
                 "jobs",

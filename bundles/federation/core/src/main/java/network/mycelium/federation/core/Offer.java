@@ -30,7 +30,7 @@ public record Offer(
                 .text(5, terms.text())
                 .bytes(6, limits.toBytes())
                 .varint(7, life.toSeconds())
-                .varint(8, expires.getEpochSecond())
+                .varint(8, expires.toEpochMilli())
                 .toBytes();
     }
 
@@ -44,6 +44,6 @@ public record Offer(
                 new Terms(in.text(5)),
                 Limits.parse(in.bytes(6)),
                 Duration.ofSeconds(in.number(7, MAX_LIFE.toSeconds())),
-                Instant.ofEpochSecond(in.number(8, Agreement.MAX_SECONDS)));
+                Instant.ofEpochMilli(in.number(8, Agreement.MAX_MILLIS)));
     }
 }

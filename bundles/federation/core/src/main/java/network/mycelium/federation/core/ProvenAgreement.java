@@ -6,16 +6,17 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// The partner's half of an agreement, as a proof showed it. A bridge stores the newest, and refuses older ones.
 ///
 /// @param charter the version of the partner's charter in the proof
-/// @param sequence of the partner's statement
-public record ProvenAgreement(Agreement agreement, int charter, long sequence) {
-    /// Why this is a rollback from what was proved before. Both numbers count on their own, because a holder of an old
-    /// statement can combine it with a new charter.
+public record ProvenAgreement(Agreement agreement, int charter) {
+    /// Why this is a rollback from what was proved before. The charter and the revision count on their own, because
+    /// the holder of an old statement can combine it with a new charter.
     public Optional<String> rollbackFrom(ProvenAgreement newest) {
         if (charter < newest.charter) {
             return Optional.of("the proof has charter %d, but %d was seen".formatted(charter, newest.charter));
         }
-        if (sequence < newest.sequence && agreement.nonce().equals(newest.agreement.nonce())) {
-            return Optional.of("the proof has revision %d, but %d was seen".formatted(sequence, newest.sequence));
+        if (agreement.revised().isBefore(newest.agreement.revised())
+                && agreement.nonce().equals(newest.agreement.nonce())) {
+            return Optional.of("the proof has the revision of %s, but that of %s was seen"
+                    .formatted(agreement.revised(), newest.agreement.revised()));
         }
         return Optional.empty();
     }
@@ -38,12 +39,11 @@ public record ProvenAgreement(Agreement agreement, int charter, long sequence) {
         return new ProtoWriter()
                 .bytes(1, agreement.toBytes())
                 .varint(2, charter)
-                .varint(3, sequence)
                 .toBytes();
     }
 
     public static ProvenAgreement parse(byte[] bytes) {
         var in = new WireMessage(bytes);
-        return new ProvenAgreement(Agreement.parse(in.bytes(1)), in.integer(2), in.number(3, Long.MAX_VALUE));
+        return new ProvenAgreement(Agreement.parse(in.bytes(1)), in.integer(2));
     }
 }

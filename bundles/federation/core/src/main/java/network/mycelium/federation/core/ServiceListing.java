@@ -9,7 +9,10 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// @param ready whether it has a ready replica
 public record ServiceListing(String service, List<Port> ports, boolean ready) {
     /// Services that one network lists for another.
-    public static final int MAX = 1_000;
+    public static final int MAX = 256;
+
+    /// Ports of those services together. Each is a socket on every importing node.
+    public static final int MAX_TOTAL_PORTS = 1_024;
 
     public static final int MAX_PORTS = 64;
 
@@ -35,6 +38,27 @@ public record ServiceListing(String service, List<Port> ports, boolean ready) {
     public ServiceListing {
         Names.service(service);
         ports = ports.stream().limit(MAX_PORTS).toList();
+    }
+
+    /// The first listings, as far as they are within the limits.
+    public static List<ServiceListing> bounded(List<ServiceListing> all) {
+        int count = 0;
+        int ports = 0;
+        while (count < Math.min(MAX, all.size())
+                && (ports += all.get(count).ports.size()) <= MAX_TOTAL_PORTS) {
+            count++;
+        }
+        return List.copyOf(all.subList(0, count));
+    }
+
+    public static byte[] encodeAll(List<ServiceListing> all) {
+        var out = new ProtoWriter();
+        all.forEach(listing -> out.bytes(1, listing.toBytes()));
+        return out.toBytes();
+    }
+
+    public static List<ServiceListing> parseAll(byte[] bytes) {
+        return bounded(new WireMessage(bytes).list(1, MAX, ServiceListing::parse));
     }
 
     public byte[] toBytes() {

@@ -26,7 +26,7 @@ class EncodingTest {
 
     @Test
     void documents_survive_their_encoding() {
-        var proven = new ProvenAgreement(agreement.asRevoked(), 3, 4);
+        var proven = new ProvenAgreement(agreement.asRevoked().revisedAt(Samples.END), 3);
         assertThat(ProvenAgreement.parse(proven.toBytes())).isEqualTo(proven);
         assertThat(Offer.parse(offer.toBytes())).isEqualTo(offer);
         assertThat(Answer.parse(new Answer(new byte[1], side, "B").toBytes()).side())

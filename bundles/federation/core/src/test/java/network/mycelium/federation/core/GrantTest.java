@@ -6,6 +6,7 @@ import static network.mycelium.federation.core.Samples.half;
 import static network.mycelium.federation.core.Samples.side;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class GrantTest {
                 .noneMatch(grant::exportsService);
         assertThat(grant.importsService("shop.default")).isFalse();
         assertThat(grant.importedContent()).isEmpty();
-        assertThat(new Grant(grant.partner(), grant.own()).importsService("shop.default"))
+        assertThat(new Grant(/* own= */ grant.partner(), /* partner= */ grant.own()).importsService("shop.default"))
                 .isTrue();
     }
 
@@ -84,13 +85,21 @@ class GrantTest {
         assertThat(proven(half, 3, 5).rollbackFrom(newest)).isEmpty();
         assertThat(proven(half, 4, 6).rollbackFrom(newest)).isEmpty();
         assertThat(proven(half, 2, 1_000).rollbackFrom(newest)).contains("the proof has charter 2, but 3 was seen");
-        assertThat(proven(half, 4, 4).rollbackFrom(newest)).contains("the proof has revision 4, but 5 was seen");
+        assertThat(proven(half, 4, 4).rollbackFrom(newest))
+                .contains(
+                        "the proof has the revision of 1970-01-01T00:00:04Z, but that of 1970-01-01T00:00:05Z was seen");
         Agreement next = half(side(B, Level.DISCOVERY), A, "9".repeat(32), "");
         assertThat(proven(next, 3, 1).rollbackFrom(newest)).isEmpty();
         assertThat(proven(next, 2, 9).rollbackFrom(newest)).isPresent();
     }
 
-    private static ProvenAgreement proven(Agreement half, int charter, long sequence) {
-        return new ProvenAgreement(half, charter, sequence);
+    @Test
+    void a_revision_is_later_than_the_last_even_if_the_clock_went_back() {
+        Agreement last = half(side(B, Level.DISCOVERY), A).revisedAt(Samples.END);
+        assertThat(last.revisedAt(Instant.EPOCH).revised()).isAfter(Samples.END);
+    }
+
+    private static ProvenAgreement proven(Agreement half, int charter, long second) {
+        return new ProvenAgreement(half.revisedAt(Instant.ofEpochSecond(second)), charter);
     }
 }

@@ -43,6 +43,7 @@ final class Samples {
                 END,
                 2,
                 false,
-                List.of("2".repeat(32)));
+                List.of("2".repeat(32)),
+                Instant.EPOCH);
     }
 }

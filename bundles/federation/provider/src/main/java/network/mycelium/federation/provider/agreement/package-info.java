@@ -1,0 +1,2 @@
+/// This network's agreements: reading, signing and storing them.
+package network.mycelium.federation.provider.agreement;

@@ -1,0 +1,134 @@
+package network.mycelium.federation.provider.bridge;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.util.Map;
+import java.util.Optional;
+import network.mycelium.federation.core.BridgeEntry;
+import network.mycelium.federation.core.Versions;
+import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.provider.stream.Frames;
+import network.mycelium.federation.provider.stream.RefusedException;
+import network.mycelium.federation.provider.stream.Reply;
+import network.mycelium.federation.provider.stream.UnavailableException;
+import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.libp2p.core.wire.TimedInput;
+
+/// The start of a session: a greeting, then both proofs. A stranger learns nothing, and its work is bounded.
+final class Handshake {
+    static final String PROTOCOL = "/mycelium/federation/session/1";
+    static final int MAX_PROOF = 2 << 20;
+
+    private static final int MAX_GREETING = 256;
+    static final String UNKNOWN = "no agreement is approved yet";
+
+    private record Greeting(int version, String from, String to) {
+        byte[] toBytes() {
+            return new ProtoWriter()
+                    .varint(1, version)
+                    .text(2, from)
+                    .text(3, to)
+                    .toBytes();
+        }
+
+        static Greeting parse(byte[] bytes) {
+            var in = new WireMessage(bytes);
+            return new Greeting(in.integer(1), in.text(2), in.text(3));
+        }
+    }
+
+    private final BridgeContext context;
+    private final Map<String, PartnerLink> links;
+    private final Strangers strangers;
+
+    Handshake(BridgeContext context, Map<String, PartnerLink> links, Strangers strangers) {
+        this.context = context;
+        this.links = links;
+        this.strangers = strangers;
+    }
+
+    /// Dials a bridge of the partner, and returns when the session has ended.
+    void dial(PartnerLink link, BridgeEntry bridge) throws IOException {
+        Connection connection = context.host().connect(bridge.key(), bridge.addresses());
+        Session session;
+        try {
+            session = greet(link, connection.open(PROTOCOL));
+        } catch (SocketTimeoutException e) {
+            // The next attempt would get the same broken connection.
+            if (!link.uses(connection)) {
+                connection.close();
+            }
+            throw e;
+        }
+        link.run(session);
+    }
+
+    private Session greet(PartnerLink link, Stream stream) throws IOException {
+        try {
+            InputStream in = input(stream);
+            byte[] proof = link.news().proof();
+            Delimited.write(
+                    stream,
+                    new Greeting(Versions.CURRENT, context.node().network().id(), link.network).toBytes());
+            Reply.expect(in);
+            Delimited.write(stream, proof);
+            Reply.expect(in);
+            return link.join(stream, true, proof, Delimited.read(in, MAX_PROOF));
+        } catch (IOException | RuntimeException e) {
+            stream.reset();
+            throw e;
+        }
+    }
+
+    /// Serves a dialled session, and returns when it has ended.
+    void answer(Stream stream) throws IOException {
+        PartnerLink link;
+        Session session;
+        byte[] proof;
+        try (Strangers.Slot _ = strangers.admit(stream.peer())) {
+            InputStream in = input(stream);
+            link = linkOf(Frames.read(in, MAX_GREETING, Greeting::parse), stream.peer());
+            Delimited.write(stream, Reply.OK.toBytes());
+            proof = link.news().proof();
+            session = link.join(stream, false, proof, Delimited.read(in, MAX_PROOF));
+        } catch (RefusedException | UnavailableException e) {
+            context.metrics().refusals.with("session").add();
+            Delimited.write(stream, Reply.of(e).toBytes());
+            return;
+        }
+        try {
+            Delimited.write(stream, Reply.OK.toBytes());
+            Delimited.write(stream, proof);
+        } catch (IOException e) {
+            link.leave(session);
+            throw e;
+        }
+        link.run(session);
+    }
+
+    private PartnerLink linkOf(Greeting greeting, PeerId peer) throws IOException {
+        try {
+            Versions.require("protocol", greeting.version());
+        } catch (IllegalArgumentException e) {
+            throw new UnavailableException(e.getMessage());
+        }
+        PartnerLink link = greeting.to().equals(context.node().network().id()) ? links.get(greeting.from()) : null;
+        if (link == null) {
+            throw new RefusedException(UNKNOWN);
+        }
+        Optional<Reply> stop = link.stop();
+        if (stop.isPresent()) {
+            throw link.knows(peer) ? stop.get().failure() : new RefusedException(UNKNOWN);
+        }
+        return link;
+    }
+
+    private InputStream input(Stream stream) {
+        return new TimedInput(stream, context.timing().dead(), context.timing().dead());
+    }
+}

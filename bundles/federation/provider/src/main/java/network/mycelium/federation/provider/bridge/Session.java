@@ -1,0 +1,221 @@
+package network.mycelium.federation.provider.bridge;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import network.mycelium.federation.core.ServiceListing;
+import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.provider.stream.Reply;
+import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.support.loop.ControlLoop;
+
+/// The control stream between two bridges after their handshake. It carries pings, service listings and new proofs.
+/// Thread-safe.
+final class Session {
+    static final int MAX_MESSAGE = Handshake.MAX_PROOF + (256 << 10);
+
+    /// What a bridge tells the partner.
+    record News(byte[] proof, List<ServiceListing> services) {}
+
+    private static final int PING = 1;
+    private static final int PONG = 2;
+    private static final int SERVICES = 3;
+    private static final int PROOF = 4;
+    private static final int END = 5;
+
+    final boolean outbound;
+
+    private final PartnerLink link;
+    private final Stream stream;
+    private final Timing timing;
+    private final ControlLoop sender;
+    private final long origin = System.nanoTime();
+    private final AtomicLong unanswered = new AtomicLong();
+    private final AtomicReference<Reply> end = new AtomicReference<>();
+    private volatile long roundTrip;
+    private volatile boolean ready;
+    private volatile boolean failed;
+
+    // Guarded by this.
+    private long heard = origin;
+    private long bytesIn;
+
+    // Of the sender's thread.
+    private long pinged;
+    private byte[] sentProof;
+    private Optional<List<ServiceListing>> sentServices = Optional.empty();
+
+    /// @param proof the one that the handshake sent
+    Session(PartnerLink link, Stream stream, boolean outbound, byte[] proof, Timing timing) {
+        this.link = link;
+        this.stream = stream;
+        this.outbound = outbound;
+        this.sentProof = proof;
+        this.timing = timing;
+        this.sender = ControlLoop.every("federation-session", timing.heartbeat(), this::send);
+    }
+
+    Connection connection() {
+        return stream.connection();
+    }
+
+    PeerId peer() {
+        return stream.peer();
+    }
+
+    /// Whether the other bridge has sent a message, and so has registered the session too.
+    boolean isReady() {
+        return ready && !isEnded();
+    }
+
+    boolean isEnded() {
+        return end.get() != null;
+    }
+
+    /// In nanoseconds.
+    long roundTrip() {
+        return roundTrip;
+    }
+
+    /// Any byte on the connection counts, because a heartbeat can wait behind bulk data on a slow link.
+    synchronized Duration silence() {
+        long now = System.nanoTime();
+        long count = connection().bytesIn();
+        if (count != bytesIn) {
+            bytesIn = count;
+            heard = now;
+        }
+        return Duration.ofNanos(now - heard);
+    }
+
+    boolean isHealthy() {
+        return isReady() && !failed && silence().compareTo(timing.stale()) < 0;
+    }
+
+    /// A request timed out, so other sessions come first until the next message.
+    void suspect() {
+        failed = true;
+    }
+
+    /// Sends the link's news soon.
+    void wake() {
+        sender.wake();
+    }
+
+    /// Tells the other bridge why, if that is still possible.
+    void end(Reply reason) {
+        if (end.compareAndSet(null, reason)) {
+            sender.wake();
+        }
+    }
+
+    /// Receives until the session ends.
+    ///
+    /// @throws IOException with the reason; a [RefusedException] if the partner has stopped the agreement
+    void run() throws IOException {
+        // The link closes a silent session. This frees the threads of one that it has dropped.
+        stream.timeout(timing.dead().multipliedBy(6));
+        sender.start();
+        try {
+            while (!isEnded()) {
+                receive(new WireMessage(Delimited.read(stream.input(), MAX_MESSAGE)));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException("invalid message: " + e.getMessage(), e);
+        } finally {
+            end(new Reply(Reply.Code.UNAVAILABLE, "the session failed"));
+            awaitSender();
+        }
+    }
+
+    private void awaitSender() {
+        try {
+            sender.join(timing.heartbeat());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        sender.cancel();
+        stream.close();
+    }
+
+    private void receive(WireMessage message) throws IOException {
+        silence();
+        if (message.bytes(END).length > 0) {
+            throw Reply.parse(message.bytes(END)).failure();
+        }
+        long ping = message.number(PING, Long.MAX_VALUE);
+        if (ping > 0) {
+            unanswered.set(ping);
+            sender.wake();
+        }
+        long pong = message.number(PONG, Long.MAX_VALUE);
+        if (pong > 0) {
+            long sample = Math.clamp(age() - pong, 1, timing.dead().toNanos());
+            roundTrip = roundTrip == 0 ? sample : (3 * roundTrip + sample) / 4;
+        }
+        if (message.bytes(PROOF).length > 0) {
+            link.renewed(this, message.bytes(PROOF));
+        }
+        message.list(SERVICES, 1, ServiceListing::parseAll).forEach(link::listed);
+        if (!ready || failed) {
+            ready = true;
+            failed = false;
+            link.changed();
+        }
+    }
+
+    private long age() {
+        return System.nanoTime() - origin + 1;
+    }
+
+    private void send() {
+        Reply reason = end.get();
+        try {
+            if (reason != null) {
+                Delimited.write(
+                        stream, new ProtoWriter().bytes(END, reason.toBytes()).toBytes());
+                stream.close();
+                sender.cancel();
+                return;
+            }
+            byte[] message = next();
+            if (message.length > 0) {
+                Delimited.write(stream, message);
+            }
+        } catch (IOException e) {
+            // The receiver fails too, and reports it.
+            stream.reset();
+            sender.cancel();
+        }
+    }
+
+    private byte[] next() {
+        var out = new ProtoWriter();
+        if (pinged == 0 || age() - pinged >= timing.heartbeat().toNanos() / 2) {
+            pinged = age();
+            out.varint(PING, pinged);
+        }
+        long ping = unanswered.getAndSet(0);
+        if (ping > 0) {
+            out.varint(PONG, ping);
+        }
+        News news = link.news();
+        if (!sentServices.equals(Optional.of(news.services()))) {
+            sentServices = Optional.of(news.services());
+            out.bytes(SERVICES, ServiceListing.encodeAll(news.services()));
+        }
+        if (!Arrays.equals(sentProof, news.proof())) {
+            sentProof = news.proof();
+            out.bytes(PROOF, sentProof);
+        }
+        return out.toBytes();
+    }
+}

@@ -1,0 +1,2 @@
+/// The `federation` commands.
+package network.mycelium.federation.provider.command;

@@ -1,0 +1,2 @@
+/// Exported and imported services.
+package network.mycelium.federation.provider.service;
