@@ -120,6 +120,11 @@ final class NatNode implements ConnectionListener, AutoCloseable {
     }
 
     @Override
+    public void connected(Connection connection) {
+        paths.wake();
+    }
+
+    @Override
     public void disconnected(Connection connection) {
         wake();
     }
@@ -138,9 +143,8 @@ final class NatNode implements ConnectionListener, AutoCloseable {
         }
         NatSettings now = settings;
         boolean member = members.networkId().isPresent();
-        boolean reachable = reachability.verdict() == Verdict.REACHABLE || reachability.hasUntestableAddress();
-        relaying =
-                now.relay() == NatSettings.Mode.ALWAYS || now.relay() == NatSettings.Mode.AUTO && member && reachable;
+        relaying = now.relay() == NatSettings.Mode.ALWAYS
+                || now.relay() == NatSettings.Mode.AUTO && member && isReachable();
         needsRelay = !now.relays().isEmpty() || member && isHidden();
         offer(RelayServer.HOP, relay, relaying, relay::clear);
         offer(JoinRelay.PROTOCOL, forwarder, relaying && member, () -> {});
@@ -156,6 +160,13 @@ final class NatNode implements ConnectionListener, AutoCloseable {
             membersChanged = false;
             dialNewCircuits();
         }
+    }
+
+    /// Dial-backs fail while a node is overloaded. A relay in use must not cut its members off then.
+    private boolean isReachable() {
+        return reachability.verdict() == Verdict.REACHABLE
+                || reachability.hasUntestableAddress()
+                || relay.reservations() > 0 && reachability.translated().isEmpty();
     }
 
     /// A node behind NAT keeps its relays even if a dial-back arrives, because some routers accept only the hosts that

@@ -7,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.libp2p.Multiaddr;
 
@@ -15,6 +17,7 @@ final class BlackHole implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final Multiaddr target;
+    private final Set<Socket> forgotten = ConcurrentHashMap.newKeySet();
     private volatile boolean dropping;
 
     BlackHole(Multiaddr target) throws IOException {
@@ -29,6 +32,11 @@ final class BlackHole implements AutoCloseable {
 
     void drop() {
         dropping = true;
+    }
+
+    /// Drops only the connections that exist now, as a router after a reboot.
+    void forget() {
+        forgotten.addAll(sockets);
     }
 
     private void accept() {
@@ -50,7 +58,7 @@ final class BlackHole implements AutoCloseable {
         byte[] buffer = new byte[8192];
         try {
             for (int n; (n = from.getInputStream().read(buffer)) >= 0; ) {
-                if (!dropping) {
+                if (!dropping && !forgotten.contains(from)) {
                     to.getOutputStream().write(buffer, 0, n);
                 }
             }

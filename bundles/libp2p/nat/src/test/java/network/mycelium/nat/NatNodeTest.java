@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
@@ -144,7 +147,34 @@ class NatNodeTest {
             Connection next = caller.host().connection(hidden.id()).orElseThrow();
             assertThat(Addresses.relay(next.remote())).contains(second.id());
             assertThat(TestPeer.echo(next, new byte[] {7})).containsExactly(7);
-            await().until(() -> hidden.node().reservations().held().equals(List.of(second.id())));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_node_whose_mapping_is_gone_dials_its_only_relay_again() throws Exception {
+        TestPeer relay = peers.add().startRelay();
+        try (var line = new BlackHole(relay.address())) {
+            TestPeer hidden = peers.add().startBehind(line.address());
+            TestPeer caller = peers.add().start();
+            Connection circuit = caller.connectThrough(relay, hidden);
+            Connection stale = hidden.host().connection(relay.id()).orElseThrow();
+            var replaced = new AtomicBoolean();
+            hidden.host().listen(new ConnectionListener() {
+                @Override
+                public void connected(Connection connection) {
+                    replaced.compareAndSet(false, connection.peer().equals(relay.id()) && stale.isOpen());
+                }
+            });
+
+            line.forget();
+
+            await().until(() -> !stale.isOpen() && !circuit.isOpen());
+            assertThat(replaced)
+                    .as("a new connection before the old one was closed")
+                    .isTrue();
+            await().ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> TestPeer.echo(caller.connectThrough(relay, hidden), new byte[1]).length == 1);
         }
     }
 

@@ -28,7 +28,7 @@ import network.mycelium.support.loop.ControlLoop;
 /// Pings the connections that pass a router or a relay while they are silent. That keeps the routers' mappings, and
 /// finds a path that broke without a reset.
 ///
-/// A stalled connection is closed early only if another path to the peer works. Silence is counted in passes, so a
+/// A stalled connection is closed early only if a newer one to the peer works. Silence is counted in passes, so a
 /// pause of this node makes no peer look dead. One thread at a time calls [#check].
 public final class PathMonitor {
     private static final Logger LOG = System.getLogger(PathMonitor.class.getName());
@@ -40,13 +40,17 @@ public final class PathMonitor {
     /// The silence before a ping, on a connection that carries circuits or was just replaced.
     private static final int FAST_IDLE = 500;
 
-    private static final int SLOW_IDLE = 4000;
+    private static final int SLOW_IDLE = 3000;
     /// How long a ping is unanswered before another path is used.
     private static final int STALLED = 1000;
     /// The same for the side with the higher peer id, so that both do not dial at once.
     private static final int STALLED_LATER = 1750;
+    /// The same for a direct connection. A new one costs a busy peer a handshake.
+    private static final int STALLED_DIRECT = 2000;
     /// How long a ping is unanswered before the only path is closed.
-    private static final int DEAD = 5000;
+    private static final int DEAD = 15_000;
+
+    private static final Duration DIAL = Duration.ofSeconds(3);
     /// Sending this much requires window updates from the peer, even if a ping waits behind the data.
     private static final long PROGRESS = 256 << 10;
 
@@ -175,11 +179,16 @@ public final class PathMonitor {
             close(connection, "it has stalled, and another one works");
         } else if (better.isPresent() && isSuperseded(connection, better.get())) {
             close(connection, "a direct one replaces it");
-        } else if (connection.relayed()
-                && relayStall(connection, byPeer)
-                        >= (host.id().compareTo(connection.peer()) < 0 ? STALLED : STALLED_LATER)) {
-            failOver(connection);
+        } else if (better.isEmpty() && needsOtherPath(connection, byPeer)) {
+            dialOtherPaths(connection);
         }
+    }
+
+    private boolean needsOtherPath(Connection connection, Map<PeerId, List<Connection>> byPeer) {
+        if (!connection.relayed()) {
+            return stall(connection, byPeer) >= STALLED_DIRECT;
+        }
+        return relayStall(connection, byPeer) >= (host.id().compareTo(connection.peer()) < 0 ? STALLED : STALLED_LATER);
     }
 
     private int stall(Connection connection, Map<PeerId, List<Connection>> byPeer) {
@@ -206,25 +215,34 @@ public final class PathMonitor {
                         .allMatch(stream -> MOVABLE.stream().anyMatch(stream.protocol()::startsWith));
     }
 
-    /// Connects through another relay of the peer, and closes the stalled connection only if that succeeds.
-    private void failOver(Connection stalled) {
+    /// Dials the peer's other relays, and the same address again. A peer that was only busy answers the ping before it
+    /// completes a handshake, so the stalled connection stays.
+    private void dialOtherPaths(Connection stalled) {
         PeerId peer = stalled.peer();
-        Map<PeerId, Multiaddr> others = new HashMap<>();
+        Map<PeerId, Multiaddr> paths = new HashMap<>();
         for (Multiaddr address : Hosts.addresses(host, peer)) {
-            Addresses.relay(address).ifPresent(relay -> others.putIfAbsent(relay, address));
+            Addresses.relay(address).ifPresent(relay -> paths.putIfAbsent(relay, address));
         }
-        Addresses.relay(stalled.remote()).ifPresent(others::remove);
-        others.values()
-                .forEach(address -> tasks.start("failover", address.of(peer), () -> {
-                    try {
-                        host.dial(peer, address, DialMode.NEW_PORT, Duration.ofMillis(DEAD));
-                    } catch (IOException e) {
-                        // Spaces the attempts.
-                        Thread.sleep(STALLED);
-                        throw e;
-                    }
-                    stalled.close();
-                }));
+        paths.remove(host.id());
+        Addresses.relay(stalled.remote()).ifPresent(paths::remove);
+        if (!stalled.relayed()) {
+            // The peer may have dialled this node, and be reachable itself.
+            Addresses.widest(Hosts.addresses(host, peer)).stream()
+                    .filter(Addresses::isPublic)
+                    .findFirst()
+                    .ifPresent(address -> paths.put(peer, address));
+            if (stalled.outbound()) {
+                paths.put(peer, stalled.remote());
+            }
+        }
+        paths.forEach((through, address) -> tasks.start("failover", List.of(peer, through), () -> {
+            try {
+                host.dial(peer, address, DialMode.NEW_PORT, DIAL);
+            } finally {
+                // Spaces the attempts, and lets the next pass see the new connection.
+                Thread.sleep(STALLED);
+            }
+        }));
     }
 
     private void close(Connection connection, String reason) {

@@ -3,6 +3,7 @@ package network.mycelium.nat.relay;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,7 +146,7 @@ public final class Reservations {
                 reserved(peer, connection, reserved);
             }
         } catch (IOException e) {
-            failed(peer, String.valueOf(e.getMessage()));
+            failed(peer, e);
         } finally {
             changed.run();
         }
@@ -192,10 +193,14 @@ public final class Reservations {
         }
     }
 
-    private synchronized void failed(PeerId peer, String problem) {
+    private synchronized void failed(PeerId peer, IOException failure) {
+        String problem = String.valueOf(failure.getMessage());
         LOG.log(Level.DEBUG, "no reservation at {0}: {1}", peer, problem);
         Relay relay = relays.get(peer);
-        if (relay != null) {
+        if (relay != null && relay.connection != null && failure instanceof SocketTimeoutException) {
+            // A busy relay still has the reservation. A dead one loses its connection.
+            relay.due = System.nanoTime() + BACKOFF.first().toNanos();
+        } else if (relay != null) {
             drop(peer, relay);
             relay.problem = problem;
             relay.due = System.nanoTime() + BACKOFF.delay(relay.failures++).toNanos();
