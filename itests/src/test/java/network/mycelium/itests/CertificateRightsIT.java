@@ -191,7 +191,10 @@ class CertificateRightsIT {
             }
         }
         network.amend(List.of(founder), "rule", "trust", "quorum", "--validators", "founder,standard,second,third");
+        founder.send("node", "config", "network.mycelium.libp2p.nat", "relay=always")
+                .ok();
         for (String component : List.of(
+                "nat",
                 "bft",
                 "spores",
                 "ipfs",
