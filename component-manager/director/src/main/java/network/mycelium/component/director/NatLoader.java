@@ -38,7 +38,7 @@ public final class NatLoader implements JoinRelay, ConnectionListener {
     private static final Duration SPACING = Duration.ofMillis(500);
     private static final Duration RETRY = Duration.ofMinutes(1);
     /// How long a join keeps the component. By then the new member knows whether it needs it.
-    private static final Duration JOIN = Duration.ofSeconds(30);
+    private static final Duration JOIN = Duration.ofMinutes(1);
 
     private final Host host;
     private final AddressManager addresses;
@@ -117,7 +117,7 @@ public final class NatLoader implements JoinRelay, ConnectionListener {
             acquire();
             nextAttempt = now;
         }
-        return JOIN;
+        return RETRY.dividedBy(2);
     }
 
     private boolean isNeeded() throws SocketException {

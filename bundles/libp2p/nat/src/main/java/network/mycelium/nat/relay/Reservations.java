@@ -115,7 +115,7 @@ public final class Reservations {
         return usable.stream()
                 .sorted(Comparator.comparing((PeerId peer) -> Hosts.offers(host, peer, CircuitTransport.STOP))
                         .thenComparing(peer -> !relays.containsKey(peer) || !relays.get(peer).chosen)
-                        .thenComparing(peer -> order.indexOf(peer.toString())))
+                        .thenComparingInt(peer -> order.indexOf(peer.toString())))
                 .limit(WANTED)
                 .collect(Collectors.toSet());
     }
