@@ -35,6 +35,9 @@ record JndiTxtRecords(String url) implements TxtRecords {
         environment.put(Context.PROVIDER_URL, url);
         // 1 s and then 2 s for each server.
         environment.put("com.sun.jndi.dns.timeout.retries", "2");
+        // JNDI finds its provider by this loader, and a bundle's loader does not see it.
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(ClassLoader.getSystemClassLoader());
         try {
             DirContext context = new InitialDirContext(environment);
             try {
@@ -47,6 +50,8 @@ record JndiTxtRecords(String url) implements TxtRecords {
         } catch (NamingException e) {
             throw new IOException(
                     "the TXT records of %s cannot be looked up: %s".formatted(name, e.getExplanation()), e);
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
         }
     }
 
