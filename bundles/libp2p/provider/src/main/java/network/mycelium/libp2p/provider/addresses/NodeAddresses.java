@@ -146,7 +146,9 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
 
     /// Takes a peer's report of this node's address. On an outbound connection that is only a candidate, because the
     /// router may accept nobody else at that port.
-    public void observed(Connection by, Multiaddr address) {
+    public void observed(Connection by, Multiaddr reported) {
+        // Of a protocol on top of TCP, such as WebSocket, only the IP address counts.
+        var address = new Multiaddr(reported.parts().stream().limit(2).toList());
         if (by.relayed() || !address.isTcp() || isOfNoUse(address)) {
             return;
         }
@@ -156,7 +158,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
                 reports.remove(by);
             }
         }
-        if (by.outbound()) {
+        if (by.outbound() || !reported.isTcp()) {
             return;
         }
         synchronized (this) {

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.Multiaddr;
@@ -108,7 +110,13 @@ final class Dialer {
                 returned = true;
                 return last.get();
             }
-            throw failure(peer, queue.all(), failures);
+            Stream.concat(given.stream(), known.stream())
+                    .filter(address -> !connector.canDial(address) && needsComponent(address))
+                    .findFirst()
+                    .ifPresent(address -> failures.put(address, new IOException(missingTransport(address))));
+            Set<Multiaddr> reported = new LinkedHashSet<>(queue.all());
+            reported.addAll(failures.keySet());
+            throw failure(peer, reported, failures);
         } finally {
             if (!returned) {
                 race.end().ifPresent(SwarmConnection::discard);
@@ -168,14 +176,18 @@ final class Dialer {
         return queue;
     }
 
+    private static boolean needsComponent(Multiaddr address) {
+        return address.parts().stream()
+                .map(Multiaddr.Part::protocol)
+                .anyMatch(Set.of(Protocol.P2P_CIRCUIT, Protocol.WS, Protocol.WSS, Protocol.DNSADDR)::contains);
+    }
+
     /// Why an address cannot be dialled, and what to do.
     static String missingTransport(Multiaddr address) {
         if (address.isRelayed()) {
             return "a relay address requires the component nat";
         }
-        return address.parts().stream()
-                        .map(Multiaddr.Part::protocol)
-                        .anyMatch(Set.of(Protocol.WS, Protocol.WSS, Protocol.DNSADDR)::contains)
+        return needsComponent(address)
                 ? "WebSocket and /dnsaddr addresses require the component websocket"
                 : "no loaded transport supports " + address.withoutPeer();
     }

@@ -27,7 +27,8 @@ public final class TcpListener implements Closeable {
         boolean done = false;
         try {
             if (!wanted.isTcp()) {
-                throw new IOException(wanted + " cannot be listened on: it is not /ip4 or /ip6 with /tcp");
+                throw new IOException(wanted + " cannot be listened on: it is not /ip4 or /ip6 with /tcp."
+                        + " Set WebSocket addresses in network.mycelium.libp2p.websocket.");
             }
             server.setReuseAddress(true);
             bind(InetAddress.getByName(wanted.parts().getFirst().value()), Tcp.port(wanted), before);
