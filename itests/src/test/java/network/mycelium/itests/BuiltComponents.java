@@ -1,5 +1,8 @@
 package network.mycelium.itests;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,10 +14,19 @@ import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
 
 /// The components of the distribution.
 final class BuiltComponents {
     private BuiltComponents() {}
+
+    /// Waits until a node runs that version of a component.
+    static void awaitActive(NodeProcess node, String component, String version) {
+        await().untilAsserted(() -> assertThat(TestNetwork.rows(node, "component", "list"))
+                .filteredOn(row -> row.getString("name").equals(component))
+                .extracting(row -> row.getString("version") + " " + row.getString("state"))
+                .containsExactly(version + " ACTIVE"));
+    }
 
     /// Writes a component as it was built, but with another version.
     static Path withVersion(String name, String version, Path directory) throws IOException {
