@@ -135,6 +135,10 @@ public class BundledComponentsIT {
         uses.put("models", () -> contains(run("model", "status"), "ONNX Runtime"));
         uses.put("mqtt", () -> assertRegistered("network.mycelium.telemetry.sensor.SensorDriver"));
         uses.put("nat", () -> contains(run("p2p", "nat"), "reachability"));
+        // The node listens only on loopback, so it sends nothing to the router of this host.
+        uses.put(
+                "portmap",
+                () -> await("its status", () -> run("portmap", "status").contains("unavailable")));
         uses.put("ram", () -> contains(run("ram", "status"), "(none)"));
         uses.put("simulate", () -> contains(run("simulate", "growth", "--steps", "10"), "Simulated growth"));
         uses.put("spores", () -> contains(run("spore", "status"), "latent"));
@@ -142,6 +146,7 @@ public class BundledComponentsIT {
         uses.put("telemetry", () -> contains(run("metrics", "query", "6 * 7"), "42"));
         uses.put("trust", () -> contains(run("trust", "list"), "founder"));
         uses.put("wasm", () -> contains(run("wasm", "status"), "0 busy"));
+        uses.put("websocket", () -> contains(run("websocket", "status"), "inbound"));
         return uses;
     }
 
