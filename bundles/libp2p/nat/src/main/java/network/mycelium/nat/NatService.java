@@ -32,7 +32,7 @@ import org.osgi.service.metatype.annotations.Designate;
 @Component(
         immediate = true,
         service = {NatService.class, JoinRelay.class, PeerRouting.class},
-        property = "relay=nat",
+        property = "provider=nat",
         configurationPid = NatConfig.PID)
 @Designate(ocd = NatConfig.class)
 public final class NatService implements JoinRelay, PeerRouting, Members {

@@ -52,7 +52,7 @@ public final class NatLoader implements JoinRelay, ConnectionListener {
     /// Guarded by this.
     private Lease lease;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, target = "(relay=nat)")
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, target = "(provider=nat)")
     volatile JoinRelay relay;
 
     @Activate
