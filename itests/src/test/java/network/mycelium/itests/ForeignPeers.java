@@ -5,10 +5,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import network.mycelium.bench.libp2p.PeerProcess;
 import org.json.JSONObject;
 import org.junit.jupiter.api.Assumptions;
@@ -59,10 +59,12 @@ final class ForeignPeers {
     }
 
     private static PeerProcess start(String peer, List<String> prefix, String... command) throws IOException {
-        return PeerProcess.start(
-                Stream.concat(prefix.stream(), Stream.of(command)).toList(),
-                checkout().resolve("itests/peers").resolve(peer),
-                log(peer));
+        Path folder = checkout().resolve("itests/peers").resolve(peer);
+        // Entering a mount namespace changes the working directory.
+        List<String> line = new ArrayList<>(prefix);
+        line.addAll(List.of("env", "--chdir", folder.toString()));
+        line.addAll(List.of(command));
+        return PeerProcess.start(line, folder, log(peer));
     }
 
     static PeerProcess helia() throws IOException, InterruptedException {
