@@ -12,6 +12,8 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>

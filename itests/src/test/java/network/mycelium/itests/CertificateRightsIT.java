@@ -81,6 +81,7 @@ class CertificateRightsIT {
                             .bytes(7, new byte[4])
                             .toBytes())),
             entry("/mycelium/federation/member/1 follow a bridge; open streams to other networks", ask(new byte[0])),
+            entry("/mycelium/federation/move/1 forward the ticket of a node that moves here", ask(new byte[0])),
             entry("/mycelium/packets/1 send packets to a VM", tell()),
             entry("/mycelium/market/1 offer, request and broker capacity", ask(new byte[0])),
             entry("/mycelium/market-query/1 read offers, rounds and grants", ask(new byte[0])),

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /// Somebody who gives the commands of pages as they stand there, and looks whether they print what is shown. In
 /// capitals stands what an earlier command printed: `TICKET`, `ADDRESS`, `PEER`, `PUBLISHER`, `NUMBER`, `SERVICE`,
-/// `REVISION`, `HASH`, `VOTE`, `IPNS_NAME`.
+/// `REVISION`, `HASH`, `VOTE`, `IPNS_NAME`, `ROOT`.
 final class PageReader {
     private static final Duration LOOK = Duration.ofMillis(200);
     /// What may be asked again until it says what is shown.
@@ -31,6 +31,7 @@ final class PageReader {
         PRINTED.put("HASH", Pattern.compile("(?<=^Charter \\d{1,4} \\()\\w+"));
         PRINTED.put("VOTE", Pattern.compile("^[0-9a-f]{12}(?=  )"));
         PRINTED.put("IPNS_NAME", Pattern.compile("k51\\w{59}"));
+        PRINTED.put("ROOT", Pattern.compile("^bafy\\w{55}(?=  )"));
         PRINTED.put("REVISION", Pattern.compile("(?<=^revision  )\\d+"));
     }
 

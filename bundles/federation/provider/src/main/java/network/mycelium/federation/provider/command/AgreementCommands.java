@@ -22,6 +22,7 @@ import network.mycelium.federation.core.Token;
 import network.mycelium.federation.provider.agreement.Choices;
 import network.mycelium.federation.provider.agreement.Negotiation;
 import network.mycelium.federation.provider.agreement.OwnAgreement;
+import network.mycelium.federation.provider.content.ExportedContent;
 import network.mycelium.federation.provider.node.FederationComponent;
 import network.mycelium.federation.provider.node.FederationNode;
 import network.mycelium.identity.IdentityException;
@@ -45,6 +46,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class AgreementCommands extends FederationCommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile FederationComponent component;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile ExportedContent content;
 
     private final Supplier<FederationNode> source;
 
@@ -158,8 +162,17 @@ public final class AgreementCommands extends FederationCommandGroup {
                 .answers("text");
     }
 
-    private static Choices choices(Arguments a, Level usual) {
-        return new Choices(level(a, usual), exports(a, "--export"), limits(a, Limits.DEFAULT), life(a));
+    private Choices choices(Arguments a, Level usual) throws IOException {
+        var choices = new Choices(level(a, usual), exports(a, "--export"), limits(a, Limits.DEFAULT), life(a));
+        checkContent(choices.exports());
+        return choices;
+    }
+
+    private void checkContent(List<Export> exports) throws IOException {
+        ExportedContent there = content;
+        if (there != null) {
+            there.check(exports);
+        }
     }
 
     private Shown offer(Arguments a) throws IdentityException, IOException {
@@ -243,6 +256,7 @@ public final class AgreementCommands extends FederationCommandGroup {
         }
         List<Export> added = exports(a, "--export");
         Choices.check(level, added);
+        checkContent(added);
         exports.addAll(added);
         federation()
                 .signer

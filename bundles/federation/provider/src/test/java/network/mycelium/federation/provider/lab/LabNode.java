@@ -24,6 +24,7 @@ import network.mycelium.libp2p.ConnectionGate;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.Sealing;
 import network.mycelium.node.TestCommands;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.health.HealthCheck;
@@ -55,6 +56,10 @@ public final class LabNode implements AutoCloseable {
         this.directory = network.lab.directory.resolve(network.name + "-" + name + "-partners");
         start();
         network.lab.nodes.add(this);
+    }
+
+    public Sealing sealing() {
+        return member.sealing();
     }
 
     public PeerId id() {
