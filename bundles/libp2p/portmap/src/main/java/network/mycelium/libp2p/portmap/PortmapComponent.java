@@ -111,7 +111,6 @@ public final class PortmapComponent implements CommandGroup, HealthCheck, Metric
                 Command.named("status", "Show the port that the router forwards to this node")
                         .access(Access.READ_ONLY)
                         .answers("{state, protocol, gateway, internal, external, detail}")
-                        .example("--json")
                         .runs(arguments -> status()));
     }
 

@@ -69,9 +69,8 @@ public final class WebSocketComponent implements CommandGroup, HealthCheck, Metr
                 "websocket",
                 Command.named("status", "Show the WebSocket listeners and connections")
                         .access(Access.READ_ONLY)
-                        .answers("{listening:texts, inbound:integer, outbound:integer, certificate expires:time?,"
+                        .answers("{listening:texts, inbound:integer, outbound:integer, certificateExpires:time?,"
                                 + " problems:texts}")
-                        .example("--json")
                         .runs(arguments -> status()));
     }
 
@@ -82,7 +81,7 @@ public final class WebSocketComponent implements CommandGroup, HealthCheck, Metr
                 transport.listening().stream().map(Multiaddr::toString).toList());
         values.put("inbound", count(false));
         values.put("outbound", count(true));
-        values.put("certificate expires", transport.certificateExpiry());
+        values.put("certificateExpires", transport.certificateExpiry());
         values.put(
                 "problems", transport.problems().stream().map(Problem::problem).toList());
         return Table.single(values);

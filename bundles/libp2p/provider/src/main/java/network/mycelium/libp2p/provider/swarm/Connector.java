@@ -70,17 +70,20 @@ final class Connector {
 
     /// @param address one that [#resolve] returned for itself
     SwarmConnection connect(PeerId peer, Multiaddr address) throws IOException {
+        // Beyond the LAN the peer sees how a router maps the listening port, which hole punching requires.
+        return connect(peer, address, DialQueue.distance(address) >= DialQueue.PUBLIC);
+    }
+
+    /// @param sharePort whether TCP tries the listening port before a new one
+    SwarmConnection connect(PeerId peer, Multiaddr address, boolean sharePort) throws IOException {
         Duration timeout = manager.settings().handshake();
         if (!address.isTcp()) {
             return connectByTransport(peer, address, timeout);
         }
         InetSocketAddress target = Tcp.resolve(address).getFirst();
-        // Beyond the LAN the peer then sees how a router maps the listening port, which hole punching requires.
-        Optional<InetSocketAddress> source = DialQueue.distance(address) < DialQueue.PUBLIC
-                ? Optional.empty()
-                : listeners
-                        .sourceFor(target.getAddress())
-                        .filter(s -> s.getAddress().isAnyLocalAddress());
+        Optional<InetSocketAddress> source = listeners
+                .sourceFor(target.getAddress())
+                .filter(socket -> sharePort && socket.getAddress().isAnyLocalAddress());
         if (source.isPresent()) {
             try {
                 return upgradeOrAsk(peer, () -> Tcp.dial(source, target, timeout));
@@ -99,7 +102,7 @@ final class Connector {
     }
 
     /// The two ports may be connected already. Or both sides dialled at once, got one socket, and acted as clients.
-    private static boolean mayBeCollision(IOException e) {
+    static boolean mayBeCollision(IOException e) {
         return e instanceof Libp2pException known
                 ? known.kind() == Kind.INVALID
                 : !(e instanceof ConnectException || e instanceof SocketTimeoutException);

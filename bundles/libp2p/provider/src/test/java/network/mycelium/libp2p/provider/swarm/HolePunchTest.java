@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -91,6 +92,48 @@ class HolePunchTest {
             two.a.listenOn(List.of());
             two.a.listenOn(port);
             assertThat(two.a.addresses()).isEqualTo(port);
+        }
+    }
+
+    @Test
+    void a_dial_beyond_the_lan_takes_the_listening_port_unless_that_is_connected_already() throws Exception {
+        try (var two = new TwoSwarms();
+                var listeners = new Listeners(new Acceptor(two.a.manager()))) {
+            listeners.listenOn(List.of(Multiaddr.parse("/ip4/0.0.0.0/tcp/0")), Map.of());
+            var connector = new Connector(two.a.manager(), new Transports(), listeners);
+            Optional<String> port = listeners.addresses().getFirst().value(Protocol.TCP);
+            try (Connection first =
+                            connector.connect(two.b.id(), two.b.addresses().getFirst(), true);
+                    Connection second =
+                            connector.connect(two.b.id(), two.b.addresses().getFirst(), true)) {
+                assertThat(first.local().value(Protocol.TCP)).isEqualTo(port);
+                assertThat(second.local().value(Protocol.TCP)).isNotEqualTo(port);
+            }
+        }
+    }
+
+    @Test
+    void two_clients_on_one_socket_fail_in_a_way_that_repeats_the_dial() throws Exception {
+        try (var two = new TwoSwarms();
+                var middle = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            splice(middle);
+            Multiaddr address = Multiaddr.tcp((InetSocketAddress) middle.getLocalSocketAddress());
+            var other = new FutureTask<>(() -> two.b.dial(two.a.id(), address, DialMode.NEW_PORT, TIMEOUT));
+            Thread.startVirtualThread(other);
+            assertThatThrownBy(() -> two.a.dial(two.b.id(), address, DialMode.NEW_PORT, TIMEOUT))
+                    .cause()
+                    .matches(failure -> Connector.mayBeCollision((IOException) failure));
+            assertThatThrownBy(other::get).hasCauseInstanceOf(Libp2pException.class);
+        }
+    }
+
+    @Test
+    void a_report_over_websocket_gives_the_ip_address_of_a_candidate() throws Exception {
+        try (var two = new TwoSwarms()) {
+            two.a.addressManager().observed(two.connect(), Multiaddr.parse("/ip4/192.0.2.1/tcp/50000/tls/ws"));
+            String port = two.a.addresses().getFirst().value(Protocol.TCP).orElseThrow();
+            assertThat(two.a.addressManager().candidates())
+                    .containsExactly(Multiaddr.parse("/ip4/192.0.2.1/tcp/" + port));
         }
     }
 
