@@ -10,9 +10,9 @@
   <description>The Kademlia DHT of libp2p: routing table, lookups, provider records and values.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

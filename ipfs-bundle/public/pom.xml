@@ -9,10 +9,25 @@
   <name>Mycelium :: IPFS :: public</name>
   <description>Exchanges published content and names with IPFS nodes outside the network.</description>
   <dependencies>
-    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.api</artifactId></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
+    <!-- Embedded. -->
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.dht</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -68,6 +68,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>ram.api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.public</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ram</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId><scope>provided</scope></dependency>

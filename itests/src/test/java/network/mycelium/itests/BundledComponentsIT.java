@@ -125,6 +125,7 @@ public class BundledComponentsIT {
         uses.put("greeter", () -> contains(run("greeter:greet", "Ada"), "Hello, Ada!"));
         uses.put("http", () -> contains(run("http", "status"), port("http")));
         uses.put("ipfs", this::useIpfs);
+        uses.put("ipfs-public", () -> contains(run("ipfs", "public"), "off"));
         uses.put("jobs", this::useJobs);
         uses.put("mail", () -> assertRegistered("network.mycelium.telemetry.channel.AlertChannel"));
         uses.put("kubernetes", () -> contains(run("kubernetes", "kubeconfig"), "current-context"));

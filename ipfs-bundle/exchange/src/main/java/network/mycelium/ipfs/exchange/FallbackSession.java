@@ -38,7 +38,8 @@ public final class FallbackSession implements BlockSession {
         this.members = network.open(timeout);
         this.external = outside.open(timeout);
         this.timeout = timeout;
-        this.isPrivate = isPrivate;
+        // What a federated network exports to this one is not public either.
+        this.isPrivate = isPrivate.or(cid -> network.imports().source(cid).isPresent());
         this.staysInside = timeout.isZero();
     }
 

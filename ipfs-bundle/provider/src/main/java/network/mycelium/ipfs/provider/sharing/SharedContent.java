@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,7 @@ import network.mycelium.ipfs.NameRecord;
 import network.mycelium.ipfs.content.NameResolver;
 import network.mycelium.ipfs.content.Names;
 import network.mycelium.ipfs.content.Reading;
+import network.mycelium.ipfs.core.Hashes;
 import network.mycelium.ipfs.exchange.BlockSession;
 import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.exchange.FallbackSession;
@@ -39,6 +41,7 @@ import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.storage.StorageException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -116,7 +119,18 @@ public final class SharedContent implements ContentSharing, GatewaySource {
 
     private boolean isPrivate(Cid cid) {
         Replicas network = replicas;
-        return marks.covers(cid) || network != null && network.pin(cid).isPresent();
+        return marks.covers(cid)
+                || (network != null
+                        && spellings(cid).stream()
+                                .anyMatch(one -> network.pin(one).isPresent()));
+    }
+
+    /// The pin list tells the two versions of a CID apart.
+    private static List<Cid> spellings(Cid cid) {
+        boolean hasBoth = cid.codec() == Multicodec.DAG_PB.code()
+                && cid.hash().code() == Multicodec.SHA2_256.code()
+                && cid.hash().digest().length == Hashes.DEFAULT_LENGTH;
+        return hasBoth ? List.of(cid, new Cid(1 - cid.version(), cid.codec(), cid.hash())) : List.of(cid);
     }
 
     @Override
