@@ -23,13 +23,17 @@ import org.osgi.service.metatype.annotations.Option;
 
     @AttributeDefinition(
             description = "The DHT to join: wan dials only public addresses, and lan only private ones",
-            options = {@Option(value = "wan"), @Option(value = "lan")})
+            options = {@Option(label = "wan", value = "wan"), @Option(label = "lan", value = "lan")})
     String dht() default "wan";
 
     @AttributeDefinition(
             description = "Whether this node responds to DHT requests and stores records for others. auto does so in a"
                     + " LAN, or after AutoNAT has confirmed that the node is reachable",
-            options = {@Option(value = "auto"), @Option(value = "client"), @Option(value = "server")})
+            options = {
+                @Option(label = "auto", value = "auto"),
+                @Option(label = "client", value = "client"),
+                @Option(label = "server", value = "server")
+            })
     String mode() default "auto";
 
     @AttributeDefinition(
