@@ -1,6 +1,8 @@
 package network.mycelium.federation.core;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 
 /// What another network learns of an exported service.
@@ -49,6 +51,18 @@ public record ServiceListing(String service, List<Port> ports, boolean ready) {
             count++;
         }
         return List.copyOf(all.subList(0, count));
+    }
+
+    /// What several bridges list, by name. A service is ready if any of them says so.
+    public static List<ServiceListing> merged(List<ServiceListing> all) {
+        Map<String, ServiceListing> byName = new TreeMap<>();
+        all.forEach(listing -> byName.merge(listing.service, listing, (one, other) -> one.ready ? one : other));
+        return bounded(List.copyOf(byName.values()));
+    }
+
+    /// As seen through a bridge that may be unreachable.
+    public ServiceListing readyIf(boolean reachable) {
+        return new ServiceListing(service, ports, ready && reachable);
     }
 
     public static byte[] encodeAll(List<ServiceListing> all) {

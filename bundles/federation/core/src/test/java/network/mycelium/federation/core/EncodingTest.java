@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -34,6 +35,16 @@ class EncodingTest {
         assertThat(ServiceListing.parse(listing.toBytes())).isEqualTo(listing);
         assertThat(Isolation.parse(isolation.toBytes())).isEqualTo(isolation);
         assertThat(Suspension.parse(agreement.suspension().toBytes())).isEqualTo(new Suspension(Samples.NONCE, 2));
+    }
+
+    @Test
+    void listings_are_merged_and_bounded() {
+        assertThat(ServiceListing.merged(List.of(listing.readyIf(false), listing, listing.readyIf(false))))
+                .containsExactly(listing);
+        var wide = new ServiceListing(
+                "wide.default", Collections.nCopies(100, listing.ports().getFirst()), true);
+        assertThat(ServiceListing.bounded(Collections.nCopies(20, wide))).hasSize(16);
+        assertThat(ServiceListing.bounded(Collections.nCopies(300, listing))).hasSize(ServiceListing.MAX);
     }
 
     @Test

@@ -156,11 +156,6 @@ final class PartnerLink {
         }
     }
 
-    synchronized void listed(List<ServiceListing> services) {
-        imports = services;
-        changed();
-    }
-
     /// Adopts what another bridge of this network has verified, so that a proof that it refuses is refused here too.
     synchronized void learn(ProvenAgreement proven) {
         if (stop.isEmpty()
@@ -290,6 +285,13 @@ final class PartnerLink {
 
     /// Also records a change of the state in the audit log.
     synchronized LinkStatus status() {
+        // A bridge that has just started lists nothing yet. Without a session, the imports keep their addresses.
+        if (sessions.stream().anyMatch(Session::isReady)) {
+            imports = ServiceListing.merged(sessions.stream()
+                    .flatMap(
+                            session -> session.services().stream().map(listing -> listing.readyIf(session.isHealthy())))
+                    .toList());
+        }
         LinkStatus status;
         if (stop.isPresent()) {
             status = status(LinkStatus.State.DISCONNECTED, stop.get().reason());

@@ -40,6 +40,7 @@ final class Session {
     private final long origin = System.nanoTime();
     private final AtomicLong unanswered = new AtomicLong();
     private final AtomicReference<Reply> end = new AtomicReference<>();
+    private volatile List<ServiceListing> services = List.of();
     private volatile long roundTrip;
     private volatile boolean ready;
     private volatile boolean failed;
@@ -78,6 +79,11 @@ final class Session {
 
     boolean isEnded() {
         return end.get() != null;
+    }
+
+    /// What the other bridge lists.
+    List<ServiceListing> services() {
+        return services;
     }
 
     /// In nanoseconds.
@@ -164,7 +170,10 @@ final class Session {
         if (message.bytes(PROOF).length > 0) {
             link.renewed(this, message.bytes(PROOF));
         }
-        message.list(SERVICES, 1, ServiceListing::parseAll).forEach(link::listed);
+        message.list(SERVICES, 1, ServiceListing::parseAll).forEach(listed -> {
+            services = listed;
+            link.changed();
+        });
         if (!ready || failed) {
             ready = true;
             failed = false;

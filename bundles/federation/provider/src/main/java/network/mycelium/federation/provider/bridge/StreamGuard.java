@@ -43,6 +43,12 @@ final class StreamGuard {
             context.metrics().refusals.with("stream").add();
             throw new RefusedException(refusal.get());
         }
+        Optional<String> obstacle = Optional.ofNullable(context.handlers().get(stream.operation))
+                .filter(_ -> stream.inbound)
+                .flatMap(OperationHandler::obstacle);
+        if (obstacle.isPresent()) {
+            throw new UnavailableException(obstacle.get());
+        }
         Set<GuardedStream> open = stream.inbound ? inbound : outbound;
         int limit = grant.get().own().limits().streams();
         if (open.size() >= limit) {

@@ -50,10 +50,13 @@ public record Partner(
             return new Partner(own, half.isEmpty() ? WAITING : REFUSED, Optional.empty(), List.of(), problem);
         }
         var grant = new Grant(own.agreement(), half.get());
-        List<ServiceListing> services = link.get().services().stream()
+        List<ServiceListing> services = ServiceListing.merged(reports.stream()
+                .filter(report -> connected ? report.isConnected(network) : report == best.get())
+                .flatMap(report -> report.link(network).stream())
+                .flatMap(status -> status.services().stream())
                 .filter(listing -> grant.importsService(listing.service()))
-                .map(listing -> new ServiceListing(listing.service(), listing.ports(), listing.ready() && connected))
-                .toList();
+                .map(listing -> listing.readyIf(connected))
+                .toList());
         return new Partner(own, connected ? CONNECTED : DISCONNECTED, Optional.of(grant), services, problem);
     }
 

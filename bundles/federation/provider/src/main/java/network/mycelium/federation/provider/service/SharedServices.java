@@ -31,6 +31,8 @@ public final class SharedServices implements ServiceSource, OperationHandler, Au
     /// The exporting proxy waits for a ready replica.
     private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(15);
 
+    private static final String NO_PROXY = "the bridge does not run the component containers";
+
     /// Opens streams to other networks; see [Bridges#open].
     public interface Opener {
         BridgeStream open(String network, Operation operation, byte[] request) throws IOException;
@@ -129,11 +131,16 @@ public final class SharedServices implements ServiceSource, OperationHandler, Au
     }
 
     @Override
+    public Optional<String> obstacle() {
+        return hasProxy() ? Optional.empty() : Optional.of(NO_PROXY);
+    }
+
+    @Override
     public void serve(Grant grant, byte[] request, BridgeStream stream) throws IOException {
         ServiceRequest wanted = ServiceRequest.parse(request);
         var accepted = new AtomicBoolean();
         try {
-            gateway.orElseThrow(() -> new UnavailableException("the bridge does not run the component containers"))
+            gateway.orElseThrow(() -> new UnavailableException(NO_PROXY))
                     .serve(grant.name(), wanted.service(), wanted.port(), wanted.udp(), () -> {
                         accepted.set(true);
                         stream.send(Reply.OK.toBytes());

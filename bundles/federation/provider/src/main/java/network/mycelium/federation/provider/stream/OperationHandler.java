@@ -12,6 +12,11 @@ public interface OperationHandler {
     /// @throws IllegalArgumentException if the request is malformed
     Optional<String> refusal(Grant grant, byte[] request);
 
+    /// Why this bridge cannot serve the operation now. The partner then tries another. It must not block.
+    default Optional<String> obstacle() {
+        return Optional.empty();
+    }
+
     /// Runs on a virtual thread. The stream is closed when this returns, and reset when it throws.
     void serve(Grant grant, byte[] request, BridgeStream stream) throws IOException;
 }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.containers.federation.ServiceConnection;
 import network.mycelium.federation.provider.agreement.OwnAgreement;
 import network.mycelium.federation.provider.lab.EchoGateway;
@@ -65,6 +66,23 @@ class FailoverTest extends TwoNetworks {
 
         shop(bob.founder);
         assertThat(streams(used == second ? acme.founder : second)).isOne();
+    }
+
+    @Test
+    void a_bridge_without_the_service_proxy_neither_hides_nor_blocks_the_services() throws Exception {
+        LabNode second = acme.member("second").bridge(true);
+        exportShop();
+        awaitAllBridges(acme.founder, "bob");
+
+        for (LabNode without : List.of(second, acme.founder)) {
+            without.federation.services.use(Optional.empty());
+            await().untilAsserted(() ->
+                    assertThat(without.problems()).singleElement().asString().contains("containers"));
+            shop(bob.founder).close();
+            without.federation.services.use(Optional.of(without.gateway));
+        }
+
+        assertThat(List.of(second, acme.founder)).allMatch(node -> node.gateway.served.get() == 1);
     }
 
     @Test
