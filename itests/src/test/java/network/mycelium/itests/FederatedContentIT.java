@@ -82,7 +82,7 @@ class FederatedContentIT {
 
             pair.home().send("ipfs", "no-export", "add", later).ok();
             assertThat(get(reader, wrapper + "/marked", "marked").err()).contains("does not have the block");
-            assertThat(pair.home().send("node", "health").out()).contains("shares blocks with " + later);
+            assertThat(pair.home().send("node", "health", "--json").out()).contains("shares blocks with " + later);
             assertThat(pair.home()
                             .send("federation", "update", "farm", "--export", "cid/" + later)
                             .err())

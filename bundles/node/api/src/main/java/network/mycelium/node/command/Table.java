@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 /// @param single one record rather than a list of them
 public record Table(List<String> columns, List<List<Object>> rows, boolean single) {
     private static final int MAX_CELL = 100;
-    /// Columns that hold a reason. As the last of a table they are not cut, because a reason ends with its cause.
-    private static final Set<String> REASONS = Set.of(
+    /// As the last of a table these columns are not cut: a reason ends with its cause, and an address is copied.
+    private static final Set<String> UNCUT = Set.of(
+            "address",
             "problem",
             "problems",
             "difference",
@@ -142,7 +143,7 @@ public record Table(List<String> columns, List<List<Object>> rows, boolean singl
                 ? list.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 : plain(value);
         text = text.isEmpty() ? "-" : TerminalText.line(text.replace('\n', ' '));
-        boolean whole = column == columns.size() - 1 && REASONS.contains(columns.get(column));
+        boolean whole = column == columns.size() - 1 && UNCUT.contains(columns.get(column));
         return whole || text.length() <= MAX_CELL ? text : text.substring(0, MAX_CELL - 1) + "…";
     }
 

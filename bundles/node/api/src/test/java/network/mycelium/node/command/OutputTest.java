@@ -25,6 +25,7 @@ class OutputTest {
         String text = "x".repeat(200) + " cause";
         assertThat(Table.of("name", "problem").row(text, text).text()).endsWith("…  " + text);
         assertThat(Table.of("name", "note").row("a", text).text()).endsWith("…");
+        assertThat(Table.of("address").row(text).text()).endsWith(text);
     }
 
     @Test
