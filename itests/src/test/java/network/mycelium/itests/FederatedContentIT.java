@@ -74,6 +74,10 @@ class FederatedContentIT {
                     "--export",
                     "cid/" + slow);
             awaitConnected(reader, "data-sharing");
+            assertThat(rows(reader, "federation", "list").getFirst().getJSONArray("imports"))
+                    .containsExactlyInAnyOrder("cid/" + tree, "cid/" + wrapper, "cid/" + slow);
+            assertThat(reader.metric("mycelium_federation_imported_cids")).isEqualTo(3);
+            assertThat(pair.home().metric("mycelium_federation_exported_cids")).isEqualTo(3);
 
             get(reader, tree, "copy").ok();
             assertThat(temp.resolve("copy/deep/large")).hasSameBinaryContentAs(large);

@@ -76,6 +76,7 @@ class NetworkMoveIT {
         assertThat(node.send("node", "maintenance").ok().out()).contains("Not in maintenance");
         assertThat(node.home.resolve("state/move")).doesNotExist();
         assertThat(node.send("network", "members").ok().out()).contains(peer(home));
+        assertThat(node.metric("mycelium_federation_moving")).isZero();
         return answer.err();
     }
 
@@ -96,6 +97,7 @@ class NetworkMoveIT {
 
     @Test
     void refusals_change_nothing_and_a_move_takes_only_the_key_and_the_audit_log() throws Exception {
+        awaitActive(birch, "federation");
         assertThat(refusal(birch, ticket(farm))).contains("No agreement");
         pair.agree("--level", "migration");
         farm.send("federation", "update", "home", "--level", "full-bridge").ok();

@@ -73,7 +73,7 @@ public final class StatusCommands extends FederationCommandGroup {
                         .runs(a -> status()),
                 Command.named("list", "List the agreements with other networks")
                         .access(Access.READ_ONLY)
-                        .answers("[name, state, level, exports:texts, expires:time, problem]")
+                        .answers("[name, state, level, exports:texts, imports:texts, expires:time, problem]")
                         .runs(a -> list()),
                 Command.named("show", "Show both halves of an agreement, and its terms")
                         .argument("NETWORK", NETWORK_HELP)
@@ -132,7 +132,7 @@ public final class StatusCommands extends FederationCommandGroup {
 
     private Table list() {
         Agreements agreements = federation().reader.read();
-        Table table = Table.of("name", "state", "level", "exports", "expires", "problem");
+        Table table = Table.of("name", "state", "level", "exports", "imports", "expires", "problem");
         for (OwnAgreement own : agreements.all()) {
             Partner partner = federation().router.partner(own);
             Agreement half = own.agreement();
@@ -141,6 +141,9 @@ public final class StatusCommands extends FederationCommandGroup {
                     partner.state(),
                     partner.grant().map(Grant::level).orElse(half.own().level()).text(),
                     texts(half.own().exports()),
+                    partner.grant()
+                            .map(grant -> texts(grant.partner().own().exports()))
+                            .orElse(List.of()),
                     partner.grant()
                             .map(grant -> grant.partner().expires())
                             .filter(half.expires()::isAfter)
@@ -153,6 +156,7 @@ public final class StatusCommands extends FederationCommandGroup {
                     "proposed",
                     half.own().level().text(),
                     texts(half.own().exports()),
+                    List.of(),
                     half.expires(),
                     (half.revoked() ? "the revocation" : "it") + " awaits approval; see `network proposals`");
         }

@@ -1,15 +1,21 @@
 package network.mycelium.federation.provider.content;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.mycelium.federation.core.Export;
+import network.mycelium.federation.core.Grant;
 import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.provider.stream.Bridges;
 import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.ipfs.ExportSet;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.node.metrics.Metrics;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -20,12 +26,13 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// Serves this network's exported content while the component `ipfs` runs on this node. Thread-safe.
 @Component(
         immediate = true,
-        service = {ExportedContent.class, HealthCheck.class})
-public final class ExportedContent implements HealthCheck {
+        service = {ExportedContent.class, HealthCheck.class, MetricSource.class})
+public final class ExportedContent implements HealthCheck, MetricSource {
     private record Serving(ContentSharing sharing, BlockServer server, AutoCloseable handler) {}
 
     private final Bridges bridges;
     private final AutoCloseable listener;
+    private final Metrics metrics = new Metrics();
     private volatile Optional<Serving> serving = Optional.empty();
 
     @Activate
@@ -33,6 +40,11 @@ public final class ExportedContent implements HealthCheck {
         this.bridges = bridges;
         this.listener =
                 bridges.listen(() -> serving.ifPresent(now -> now.server().retain(bridges.grants())));
+        metrics.gauge("mycelium_federation_exported_cids", "CIDs that this network exports.", this::roots);
+        metrics.gauge(
+                "mycelium_federation_imported_cids",
+                "CIDs that other networks export to this one.",
+                () -> count(Grant::importedContent));
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -73,6 +85,22 @@ public final class ExportedContent implements HealthCheck {
         }
     }
 
+    private long roots() {
+        return count(Grant::exportedContent);
+    }
+
+    private long count(Function<Grant, Collection<Cid>> content) {
+        return bridges.grants().stream()
+                .flatMap(grant -> content.apply(grant).stream())
+                .distinct()
+                .count();
+    }
+
+    @Override
+    public List<Metric> read() {
+        return metrics.read();
+    }
+
     @Override
     public String name() {
         return "exported content";
@@ -80,12 +108,8 @@ public final class ExportedContent implements HealthCheck {
 
     @Override
     public Finding look() {
-        long roots = bridges.grants().stream()
-                .flatMap(grant -> grant.exportedContent().stream())
-                .distinct()
-                .count();
         return new Finding(
-                "roots: " + roots,
+                "roots: " + roots(),
                 serving.stream()
                         .flatMap(now -> now.server().problems().stream())
                         .map(problem -> new Problem(problem, "pin the content, or remove the export"))

@@ -27,6 +27,9 @@ import network.mycelium.libp2p.HostFactory;
 import network.mycelium.libp2p.Sealing;
 import network.mycelium.node.command.NodeControl;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.metrics.Metric;
+import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.node.metrics.Metrics;
 import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -41,8 +44,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// membership. Thread-safe.
 @Component(
         immediate = true,
-        service = {MoveService.class, HealthCheck.class})
-public final class MoveService implements HealthCheck {
+        service = {MoveService.class, HealthCheck.class, MetricSource.class})
+public final class MoveService implements HealthCheck, MetricSource {
     private static final Logger LOG = System.getLogger(MoveService.class.getName());
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration STARTING = Duration.ofMillis(200);
@@ -56,6 +59,7 @@ public final class MoveService implements HealthCheck {
     private final FederatedDestination destination;
     private final MoveSteps steps;
     private final ReentrantLock moving = new ReentrantLock();
+    private final Metrics metrics = new Metrics();
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Bridges bridges;
@@ -102,14 +106,20 @@ public final class MoveService implements HealthCheck {
                 destination,
                 InstantSource.system(),
                 Thread::sleep);
+        metrics.gauge(
+                "mycelium_federation_moving", "1 while this node moves to another network.", () -> isMoving() ? 1 : 0);
     }
 
     @Activate
     void activate() {
-        if (Files.exists(steps.journal().file())) {
+        if (isMoving()) {
             retain();
             continueLater();
         }
+    }
+
+    private boolean isMoving() {
+        return Files.exists(steps.journal().file());
     }
 
     private synchronized void retain() {
@@ -208,6 +218,11 @@ public final class MoveService implements HealthCheck {
                 .map(entry -> entry.admitted() ? "leaving for another network" : "draining for another network")
                 .orElse("not moving");
         return new Finding(detail, problem.stream().toList());
+    }
+
+    @Override
+    public List<Metric> read() {
+        return metrics.read();
     }
 
     @Deactivate
