@@ -66,4 +66,12 @@ public interface Connection extends AutoCloseable {
     /// Tells the peer, and closes every stream.
     @Override
     void close();
+
+    /// Closes a connection whose path is broken, and drops what is unsent. Its ports can connect again at once, whereas
+    /// TCP keeps them for minutes after a [#close] that the peer does not acknowledge.
+    ///
+    /// @since 1.5
+    default void reset() {
+        close();
+    }
 }

@@ -174,11 +174,11 @@ public final class PathMonitor {
                 .filter(other -> stall(other, byPeer) < FAST_IDLE)
                 .min((one, other) -> Boolean.compare(one.relayed(), other.relayed()));
         if (watches.get(connection).stuck >= DEAD) {
-            close(connection, "it does not respond");
+            end(connection, connection::reset, "it does not respond");
         } else if (better.isPresent() && stall >= STALLED) {
-            close(connection, "it has stalled, and another one works");
+            end(connection, connection::reset, "it has stalled, and another one works");
         } else if (better.isPresent() && isSuperseded(connection, better.get())) {
-            close(connection, "a direct one replaces it");
+            end(connection, connection::close, "a direct one replaces it");
         } else if (better.isEmpty() && needsOtherPath(connection, byPeer)) {
             dialOtherPaths(connection);
         }
@@ -245,7 +245,7 @@ public final class PathMonitor {
         }));
     }
 
-    private void close(Connection connection, String reason) {
+    private void end(Connection connection, Runnable closing, String reason) {
         tasks.start("close", connection, () -> {
             LOG.log(
                     Level.DEBUG,
@@ -253,7 +253,7 @@ public final class PathMonitor {
                     connection.peer(),
                     connection.remote(),
                     reason);
-            connection.close();
+            closing.run();
         });
     }
 }

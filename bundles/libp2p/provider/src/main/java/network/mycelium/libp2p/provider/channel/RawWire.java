@@ -1,5 +1,6 @@
 package network.mycelium.libp2p.provider.channel;
 
+import java.io.IOException;
 import java.util.Optional;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -15,5 +16,10 @@ public interface RawWire extends Wire {
     /// Who is at the other end according to the transport, such as a relay.
     default Optional<PeerId> claimedPeer() {
         return Optional.empty();
+    }
+
+    /// Closes it, and drops what the peer has not acknowledged.
+    default void reset() throws IOException {
+        close();
     }
 }

@@ -256,6 +256,16 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     }
 
     @Override
+    public void reset() {
+        try {
+            wire.reset();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "the connection to {0} was closed before its reset: {1}", peer, e.getMessage());
+        }
+        close();
+    }
+
+    @Override
     public void streamOpened(YamuxStream yamux) {
         Thread.startVirtualThread(() -> serve(yamux));
     }

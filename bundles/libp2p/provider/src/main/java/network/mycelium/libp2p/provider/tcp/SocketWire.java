@@ -70,6 +70,13 @@ public final class SocketWire implements RawWire {
     }
 
     @Override
+    public void reset() throws IOException {
+        try (socket) {
+            socket.setSoLinger(true, 0);
+        }
+    }
+
+    @Override
     public void close() throws IOException {
         socket.close();
     }
