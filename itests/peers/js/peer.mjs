@@ -11,7 +11,7 @@ import { mdns } from '@libp2p/mdns'
 import { gossipsub } from '@libp2p/gossipsub'
 import { multiaddr } from '@multiformats/multiaddr'
 import { peerIdFromString } from '@libp2p/peer-id'
-import { reachOptions, reachVerbs } from './reach.mjs'
+import { pingOverLimited, reachOptions, reachVerbs } from './reach.mjs'
 
 const ECHO = '/echo/1.0.0'
 const PERF = '/perf/1.0.0'
@@ -107,7 +107,11 @@ const verbs = {
   ...reachVerbs(node),
   connect: async ({ address }) => (await node.dial(multiaddr(address))).remotePeer.toString(),
   disconnect: async ({ peer }) => { await node.hangUp(peerIdFromString(peer)) },
-  ping: async ({ peer }) => await node.services.ping.ping(peerIdFromString(peer)),
+  ping: async ({ peer }) => {
+    const id = peerIdFromString(peer)
+    const open = node.getConnections(id)
+    return open.length > 0 && open.every(c => c.limits != null) ? await pingOverLimited(open[0]) : await node.services.ping.ping(id)
+  },
   connections: async () => node.getConnections().map(c => ({ peer: c.remotePeer.toString(), security: c.encryption, muxer: c.multiplexer, address: c.remoteAddr.toString(), relayed: c.remoteAddr.toString().includes('/p2p-circuit') })),
   discovered: async () => [...discovered],
   known: async ({ peer }) => {

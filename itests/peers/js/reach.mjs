@@ -14,6 +14,19 @@ export async function reachOptions (text) {
   return { addresses: { listen, appendAnnounce: announce }, transports: [webSockets(), circuitRelayTransport()], services }
 }
 
+// js-libp2p's own ping dials again if the only connection is a limited one, which a listener behind a relay cannot do.
+export async function pingOverLimited (connection) {
+  const begun = Date.now()
+  const sent = Buffer.from(crypto.getRandomValues(new Uint8Array(32)))
+  const stream = await connection.newStream('/ipfs/ping/1.0.0', { runOnLimitedConnection: true })
+  stream.send(sent)
+  await stream.close()
+  const received = []
+  for await (const chunk of stream) received.push(chunk.subarray())
+  if (!sent.equals(Buffer.concat(received))) throw new Error('wrong response to a ping')
+  return Date.now() - begun
+}
+
 export const reachVerbs = node => ({
   reserve: async ({ address }) => {
     await node.components.transportManager.listen([multiaddr(`${address}/p2p-circuit`)])

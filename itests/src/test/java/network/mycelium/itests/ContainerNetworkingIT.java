@@ -12,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import network.mycelium.testkit.hosts.Host;
@@ -40,12 +38,6 @@ class ContainerNetworkingIT {
     private static final String SERVER = "mkdir -p /www/cgi-bin; cd /www; hostname >index.html;"
             + " (echo '#!/bin/sh'; echo 'echo; echo $REMOTE_ADDR') >cgi-bin/client; chmod +x cgi-bin/client;"
             + " exec httpd -f -p $MYCELIUM_ADDRESS:7000";
-    /// The images have no UDP tools, so the host's Perl runs in their network namespaces.
-    private static final String UDP_ECHO =
-            "$s = IO::Socket::INET->new(Proto => 'udp', LocalPort => 7001); $s->send(uc $m) while $s->recv($m, 99)";
-
-    private static final String UDP_CLIENT = "alarm 2; $s = IO::Socket::INET->new(Proto => 'udp', PeerAddr => shift);"
-            + " $s->send('echo'); $s->recv($m, 99); print $m";
 
     @TempDir
     static Path temp;
@@ -235,32 +227,15 @@ class ContainerNetworkingIT {
         deploy("echo", "shop", server(1, "'ports':[{'port':53,'target':7001,'protocol':'udp','published':5353}]"))
                 .ok();
         int holder = network.holders("echo.shop").getFirst();
-        List<String> command = new ArrayList<>(network.host(holder).prefix());
-        command.addAll(List.of(perl(namespace("echo", holder), UDP_ECHO, "")));
-        Process echo = new ProcessBuilder(command).inheritIO().start();
-        try {
+        try (var _ = new UdpEcho(network.host(holder), "echo")) {
             for (int i = 0; i < NODES; i++) {
                 String node = network.host(i).address() + ":5353";
-                eventually(() -> assertThat(outside.run("perl", "-MIO::Socket::INET", "-e", UDP_CLIENT, node))
-                        .contains("ECHO"));
+                eventually(() -> assertThat(UdpEcho.ask(outside, node)).contains("ECHO"));
             }
-            int client = network.holders("client.shop").getFirst();
-            String[] ask = perl(namespace("client", client), UDP_CLIENT, address("echo.shop") + ":7001");
-            eventually(() -> assertThat(network.host(client).run(ask)).contains("ECHO"));
-        } finally {
-            echo.descendants().forEach(ProcessHandle::destroy);
-            echo.destroy();
+            Host client = network.host(network.holders("client.shop").getFirst());
+            String undeclared = address("echo.shop") + ":7001";
+            eventually(
+                    () -> assertThat(UdpEcho.ask(client, "client", undeclared)).contains("ECHO"));
         }
-    }
-
-    private static String[] perl(String namespace, String program, String argument) {
-        return new String[] {"ip", "netns", "exec", namespace, "perl", "-MIO::Socket::INET", "-e", program, argument};
-    }
-
-    private static String namespace(String deployment, int host) throws IOException {
-        Matcher found = Pattern.compile("link-netns (\\S+?)\\\\.*alias mycelium " + deployment)
-                .matcher(network.host(host).run("ip", "-o", "link", "show", "type", "veth"));
-        assertThat(found.find()).as("a container of " + deployment).isTrue();
-        return found.group(1);
     }
 }

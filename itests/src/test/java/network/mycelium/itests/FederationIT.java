@@ -26,11 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("federation")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FederationIT {
-    /// Echoes on TCP port 7, serves a page on port 80, and answers DNS queries on UDP port 53.
-    private static final String SERVER = "echo %s >/tmp/index.html; httpd -h /tmp;"
-            + " echo 'probe 192.0.2.7' >/tmp/zone; dnsd -c /tmp/zone & exec nc -ll -p 7 -e cat";
+    /// Echoes on TCP port 7, and serves a page on port 80.
+    private static final String SERVER = "echo %s >/tmp/index.html; httpd -h /tmp; exec nc -ll -p 7 -e cat";
 
-    private static final String PORTS = "'ports':[7,80,{'port':53,'protocol':'udp'}]";
+    private static final String PORTS = "'ports':[7,80,{'port':53,'target':7001,'protocol':'udp'}]";
     private static final String NAME = "shop.default.svc.acme.internal";
 
     @TempDir
@@ -90,7 +89,11 @@ class FederationIT {
         echoing(client, address).close();
         assertThat(inside("wget -qO- http://%s; wget -qO- http://shop".formatted(NAME)))
                 .isEqualTo("acme\nbob");
-        assertThat(inside("nslookup -type=a probe " + address)).contains("192.0.2.7");
+        try (var _ = new UdpEcho(networks.acme.host(), "shop")) {
+            await().ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> assertThat(UdpEcho.ask(client.host(), "shop", address + ":53"))
+                            .contains("ECHO"));
+        }
         assertThat(networks.acme.ok("node", "metrics")).contains("mycelium_federation_bytes_total");
         assertThat(networks.acme.node().send("node", "health").out()).contains("agreements: 1, connected: 1");
     }

@@ -42,7 +42,8 @@ sealed interface NatPeer extends AutoCloseable {
             process.send("node", "config", PID, "relays=" + relay).ok();
             String circuit = "%s/p2p-circuit/p2p/%s".formatted(relay, id);
             await().atMost(SOON)
-                    .until(() -> process.send("p2p", "addresses", "--json").out().contains(circuit));
+                    .until(() ->
+                            process.send("p2p", "addresses", "--json").out().contains(circuit));
             return circuit;
         }
 

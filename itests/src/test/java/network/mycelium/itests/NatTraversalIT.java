@@ -71,6 +71,9 @@ class NatTraversalIT {
             homes.join("oak", home, "--labels", "site=" + kind(home));
         }
         HOMES.forEach(home -> homes.awaitRelays(home, 2));
+        // Now, because a later test adds an operator, whose signature these would require.
+        homes.network.publish(oak(), "1.0.0");
+        TestNetwork.direct(oak(), "weather", "--on", "1", "--labels", "site=symmetric");
     }
 
     private static Router harsh(Router router) throws IOException {
@@ -307,9 +310,6 @@ class NatTraversalIT {
     void traffic_resumes_and_no_replica_moves_when_a_relay_loses_its_power() throws Exception {
         List<String> pair = List.of("symmetric1", "symmetric2");
         List<NodeProcess> nodes = pair.stream().map(homes::node).toList();
-        homes.network.publish(oak(), "1.0.0");
-        nodes.forEach(node -> TestNetwork.awaitOffered(node, "weather"));
-        TestNetwork.direct(oak(), "weather", "--on", "1", "--labels", "site=symmetric");
         soon("one replica").until(() -> TestNetwork.running(nodes) == 1);
         homes.awaitReach("symmetric1", "symmetric2", "relayed");
         String relay = homes.relayBetween("symmetric1", "symmetric2");

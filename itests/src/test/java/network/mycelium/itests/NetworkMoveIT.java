@@ -119,7 +119,8 @@ class NetworkMoveIT {
         assertThat(refusal(home, ticket)).contains("is an operator");
 
         direct(home, "spores");
-        direct(home, "ipfs", "--nodes", "birch");
+        home.send("network", "label", "birch", "site=birch").ok();
+        direct(home, "ipfs", "--labels", "site=birch");
         awaitActive(birch, "ipfs");
         awaitActive(birch, "spores");
         TestNetwork.awaitVoters(home, 1);

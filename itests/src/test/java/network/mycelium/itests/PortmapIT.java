@@ -75,7 +75,7 @@ class PortmapIT {
             assertThat(member.metric("mycelium_portmap_mapped")).isEqualTo(1);
 
             left.reboot();
-            await().until(() -> founder.send("node", "health").out().contains("the renewal failed"));
+            await().until(() -> founder.send("node", "health").err().contains("the renewal failed"));
             Miniupnpd.start(left, temp, false);
             await().until(() -> Miniupnpd.mappings(left) == 1);
             member.send("p2p", "check", status(founder).getString("external")).ok();

@@ -94,7 +94,7 @@ class PublicIpfsIT {
         node.send("ipfs", "no-export", "add", marked).ok();
         assertThatThrownBy(() -> reader.run("--timeout", "3s", "cat", marked)).hasMessageContaining("deadline");
         assertThat(node.send("ipfs", "publish", marked).err()).contains("marked no-export");
-        await().until(() -> node.send("node", "health").out().contains("marked no-export"));
+        await().until(() -> node.send("node", "health").err().contains("marked no-export"));
 
         // From here on, only this node can store Kubo's records and respond to its lookups.
         reader.awaitPeers("wan", 3);

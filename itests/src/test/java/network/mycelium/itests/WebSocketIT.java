@@ -162,14 +162,26 @@ class WebSocketIT {
 
             member.kill();
             NodeProcess again = network.node("home", home.prefix());
-            // The update arrives over the connection that it ends.
-            network.publish(founder, BuiltComponents.withVersion("libp2p.websocket", "0.1.1", temp));
-            TestNetwork.direct(founder, "websocket@0.1.1");
-            for (NodeProcess node : List.of(founder, again)) {
-                BuiltComponents.awaitActive(node, "websocket", "0.1.1");
+            // Each update arrives over the connection that it ends. The nodes have loaded nat by themselves.
+            for (String component : List.of("websocket", "nat")) {
+                update(network, List.of(founder, again), component);
             }
             await().until(() -> again.metric("mycelium_websocket_connections") > 0);
         }
+    }
+
+    /// A directive updates only what it holds, so the running version is directed first.
+    private void update(TestNetwork network, List<NodeProcess> nodes, String component) throws Exception {
+        NodeProcess founder = nodes.getFirst();
+        TestNetwork.direct(founder, component + "@0.1.0");
+        for (NodeProcess node : nodes) {
+            await().until(() -> rows(node, "component", "list").stream()
+                    .anyMatch(row -> row.getString("name").equals(component)
+                            && row.toString().contains("network directive")));
+        }
+        network.publish(founder, BuiltComponents.withVersion("libp2p." + component, "0.1.1", temp));
+        TestNetwork.direct(founder, component + "@0.1.1");
+        nodes.forEach(node -> BuiltComponents.awaitActive(node, component, "0.1.1"));
     }
 
     @Test
