@@ -61,9 +61,7 @@ public final class NoExportCommands implements CommandGroup, StatementDescriber 
                         .argument("CID", Words.CID, "The marked root")
                         .example("bafkqaaa")
                         .runs(this::remove))
-                .subcommand(Command.named("ls", "List the marks")
-                        .alias("list")
-                        .runs(a -> list()))
+                .subcommand(Command.named("ls", "List the marks").alias("list").runs(a -> list()))
                 .build();
         return CommandList.of("ipfs", marks).topic("Pins and replicas");
     }
