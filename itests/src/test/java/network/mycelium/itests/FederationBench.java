@@ -17,7 +17,8 @@ import network.mycelium.testkit.TestNetwork;
 /// Measures an imported service beside the same service between two members, bridge failover, and revocation.
 public final class FederationBench {
     private static final int RUNS = Integer.getInteger("runs", 3);
-    private static final int SECONDS = Integer.getInteger("seconds", 3);
+    private static final int SECONDS = Integer.getInteger("seconds", 2);
+    private static final int WARM_UP = 3;
     private static final String MEMBERS = "members";
     private static final int ZEROS = 19;
     private static final int ECHO = 7;
@@ -68,15 +69,16 @@ public final class FederationBench {
         }
     }
 
-    /// The first round compiles the nodes' code.
+    /// The first rounds compile the nodes' code, and the two downloads take turns at being first.
     private void compare(Metric metric, Member client, String local) throws IOException {
         String address = imported(client, "load");
-        for (int run = -1; run < RUNS; run++) {
-            double federated = download(client, address);
-            double between = download(networks.acmeSecond, local);
+        for (int run = -WARM_UP; run < 2 * RUNS; run++) {
+            boolean federatedFirst = run % 2 == 0;
+            double first = federatedFirst ? download(client, address) : download(networks.acmeSecond, local);
+            double second = federatedFirst ? download(networks.acmeSecond, local) : download(client, address);
             if (run >= 0) {
-                metric.ours(federated);
-                metric.peer(MEMBERS, between);
+                metric.ours(federatedFirst ? first : second);
+                metric.peer(MEMBERS, federatedFirst ? second : first);
             }
         }
     }

@@ -1,6 +1,7 @@
 package network.mycelium.federation.core;
 
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// What two matching halves of an agreement allow. The lower of their levels applies.
@@ -44,6 +45,19 @@ public record Grant(Agreement own, Agreement partner) {
     /// The roots of the content that this network may fetch; empty below [Level#DATA_SHARING].
     public List<Cid> importedContent() {
         return content(partner);
+    }
+
+    /// The partner's exports that the level allows.
+    public List<Export> imports() {
+        return effective(partner);
+    }
+
+    /// The exports of both networks that require a higher level.
+    public List<Export> withheld() {
+        return Stream.of(own, partner)
+                .flatMap(half -> half.own().exports().stream())
+                .filter(export -> !level().includes(export.kind().level()))
+                .toList();
     }
 
     private List<Cid> content(Agreement half) {

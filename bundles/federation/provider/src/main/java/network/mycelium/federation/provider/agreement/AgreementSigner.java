@@ -103,7 +103,8 @@ public final class AgreementSigner {
     public void resume(OwnAgreement own) throws IdentityException {
         Agreement present = unrevoked(own);
         if (own.state() != OwnAgreement.State.SUSPENDED) {
-            throw new IllegalArgumentException("The agreement with %s is not suspended.".formatted(own.name()));
+            throw new IllegalArgumentException(
+                    "This network has not suspended the agreement with %s.".formatted(own.name()));
         }
         publish("resume", present.resumed(), Optional.of(own));
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.Answer;
 import network.mycelium.federation.core.BridgeEntry;
@@ -71,11 +72,20 @@ public final class Negotiation {
         return current(open(Token.OFFER.decode(text)));
     }
 
-    /// Signs this network's half.
+    /// Signs this network's half. Repeating it signs nothing and gives the answer again, in case that was lost.
     public synchronized Accepted accept(String text, String name, Choices choices)
             throws IdentityException, IOException {
         Offer offer = read(text);
-        Agreement half = sign("accept", offer, offer.side(), name, choices, List.of());
+        Optional<Agreement> signed = reader.read().halves().stream()
+                .filter(one -> !one.revoked()
+                        && one.nonce().equals(offer.nonce())
+                        && one.partner().equals(offer.side().network())
+                        && one.name().equals(name)
+                        && one.own().level() == choices.level()
+                        && Set.copyOf(one.own().exports()).equals(Set.copyOf(choices.exports())))
+                .findFirst();
+        Agreement half =
+                signed.isPresent() ? signed.get() : sign("accept", offer, offer.side(), name, choices, List.of());
         var answer =
                 new Answer(Token.OFFER.decode(text), half.own(), node.network().name());
         return new Accepted(half, Token.ANSWER.encode(answer.toBytes()));
@@ -89,7 +99,7 @@ public final class Negotiation {
         if (!offer.side().network().equals(node.network().id())
                 || !node.operators().contains(opened.signer())) {
             throw new IllegalArgumentException(
-                    "Invalid answer: its offer was not made by a present operator of this network.");
+                    "Invalid answer: its offer was not made by a present operator of this network. Confirm it in the network that made the offer.");
         }
         Side own = offer.side();
         var choices = new Choices(own.level(), own.exports(), offer.limits(), offer.life());

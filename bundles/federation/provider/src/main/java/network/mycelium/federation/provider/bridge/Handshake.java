@@ -13,6 +13,7 @@ import network.mycelium.federation.provider.stream.RefusedException;
 import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -54,7 +55,7 @@ final class Handshake {
 
     /// Dials a bridge of the partner, and returns when the session has ended.
     void dial(PartnerLink link, BridgeEntry bridge) throws IOException {
-        Connection connection = context.host().connect(bridge.key(), bridge.addresses());
+        Connection connection = connect(bridge);
         Session session;
         try {
             session = greet(link, connection.open(PROTOCOL));
@@ -66,6 +67,19 @@ final class Handshake {
             throw e;
         }
         link.run(session);
+    }
+
+    /// The host's error lists every address in the order of its failure, which is too long and too unsteady for a
+    /// status.
+    private Connection connect(BridgeEntry bridge) throws IOException {
+        try {
+            return context.host().connect(bridge.key(), bridge.addresses());
+        } catch (Libp2pException e) {
+            if (e.kind() != Libp2pException.Kind.UNREACHABLE) {
+                throw e;
+            }
+            throw new IOException("its bridge is unreachable at all addresses; `federation show` lists them", e);
+        }
     }
 
     private Session greet(PartnerLink link, Stream stream) throws IOException {

@@ -25,6 +25,7 @@ import network.mycelium.federation.provider.agreement.OwnAgreement;
 import network.mycelium.federation.provider.content.ExportedContent;
 import network.mycelium.federation.provider.node.FederationComponent;
 import network.mycelium.federation.provider.node.FederationNode;
+import network.mycelium.federation.provider.stream.StartingService;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.command.Arguments;
@@ -50,10 +51,13 @@ public final class AgreementCommands extends FederationCommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile ExportedContent content;
 
+    @Reference
+    NetworkIdentity identity;
+
     private final Supplier<FederationNode> source;
 
     public AgreementCommands() {
-        source = () -> NetworkIdentity.needed(component).federation();
+        source = () -> StartingService.await(identity, () -> component).federation();
     }
 
     /// Without OSGi.
@@ -181,20 +185,9 @@ public final class AgreementCommands extends FederationCommandGroup {
         return new Shown(offer, Map.of("offer", offer));
     }
 
-    /// A file may hold the whole output of the command that printed the token.
     private static String token(Arguments a, String argument) throws IOException {
         String given = a.text(argument);
-        if (Token.isToken(given)) {
-            return given;
-        }
-        String text = a.textOf(given, 2 * Token.MAX_CHARACTERS);
-        List<String> lines = text.lines().toList();
-        for (int i = lines.size() - 1; i >= 0; i--) {
-            if (Token.isToken(lines.get(i))) {
-                return String.join("", lines.subList(i, lines.size()));
-            }
-        }
-        return text;
+        return Token.isToken(given) ? given : Token.extract(a.textOf(given, 2 * Token.MAX_CHARACTERS));
     }
 
     private Shown accept(Arguments a, PrintStream out) throws IdentityException, IOException, CommandException {

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.BridgeEntry;
+import network.mycelium.federation.core.Export;
 import network.mycelium.federation.core.Grant;
 import network.mycelium.federation.core.Isolation;
 import network.mycelium.federation.core.ServiceListing;
@@ -22,6 +24,7 @@ import network.mycelium.federation.provider.member.BridgeReport;
 import network.mycelium.federation.provider.member.Partner;
 import network.mycelium.federation.provider.node.FederationComponent;
 import network.mycelium.federation.provider.node.FederationNode;
+import network.mycelium.federation.provider.stream.StartingService;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.HostFactory;
 import network.mycelium.libp2p.Multiaddr;
@@ -47,10 +50,13 @@ public final class StatusCommands extends FederationCommandGroup {
     @Reference
     HostFactory hosts;
 
+    @Reference
+    NetworkIdentity identity;
+
     private final Supplier<FederationNode> source;
 
     public StatusCommands() {
-        source = () -> NetworkIdentity.needed(component).federation();
+        source = () -> StartingService.await(identity, () -> component).federation();
     }
 
     /// Without OSGi.
@@ -141,14 +147,12 @@ public final class StatusCommands extends FederationCommandGroup {
                     partner.state(),
                     partner.grant().map(Grant::level).orElse(half.own().level()).text(),
                     texts(half.own().exports()),
-                    partner.grant()
-                            .map(grant -> texts(grant.partner().own().exports()))
-                            .orElse(List.of()),
+                    partner.grant().map(grant -> texts(grant.imports())).orElse(List.of()),
                     partner.grant()
                             .map(grant -> grant.partner().expires())
                             .filter(half.expires()::isAfter)
                             .orElse(half.expires()),
-                    partner.problem());
+                    problem(partner));
         }
         for (Agreement half : agreements.proposed()) {
             table.row(
@@ -163,6 +167,24 @@ public final class StatusCommands extends FederationCommandGroup {
         return table;
     }
 
+    /// Why the agreement is not connected, or else why an export has no effect.
+    private String problem(Partner partner) {
+        if (!partner.problem().isEmpty() || partner.grant().isEmpty()) {
+            return partner.problem();
+        }
+        Grant grant = partner.grant().get();
+        Stream<String> withheld = grant.withheld().stream()
+                .map(export -> "%s requires the level %s"
+                        .formatted(export, export.kind().level().text()));
+        List<ServiceListing> present = federation().services.services(grant.name());
+        Stream<String> missing = grant.own().own().exports().stream()
+                .filter(export -> export.kind() == Export.Kind.SERVICE
+                        && federation().services.hasProxy())
+                .filter(export -> present.stream().noneMatch(one -> export.covers(one.service())))
+                .map(export -> "%s does not exist, or its access refuses %s".formatted(export, grant.name()));
+        return Stream.concat(withheld, missing).findFirst().orElse("");
+    }
+
     private Table show(Arguments a) {
         OwnAgreement own = agreement(a);
         Partner partner = federation().router.partner(own);
@@ -172,7 +194,7 @@ public final class StatusCommands extends FederationCommandGroup {
         fields.put("name", own.name());
         fields.put("network", own.partner());
         fields.put("state", partner.state());
-        fields.put("problem", partner.problem());
+        fields.put("problem", problem(partner));
         fields.put("level", half.own().level().text());
         fields.put("exports", texts(half.own().exports()));
         fields.put("limits", AgreementDescriber.limits(half.limits()));

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.federation.provider.move.MoveJournal.Request;
+import network.mycelium.federation.provider.stream.StartingService;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
@@ -93,6 +94,7 @@ public final class MoveCommands implements CommandGroup {
         if (!force) {
             requireNoOperator(identity.members(), self);
         }
+        StartingService.await(identity, () -> service.bridges);
         String name = a.option("--name", identity.member(self).map(Member::name).orElse(""));
         MoveService.Moved moved =
                 service.move(new Request(ticket, name, force, a.duration("--deadline")), network.id(), line -> {
@@ -131,6 +133,7 @@ public final class MoveCommands implements CommandGroup {
         if (ticket.isBlank()) {
             throw new UsageException("Missing ticket: give TICKET or --ticket-file.");
         }
-        return ticket.strip();
+        // Mail programs break long lines.
+        return ticket.replaceAll("\\s", "");
     }
 }

@@ -49,7 +49,7 @@ class LifecycleTest extends TwoNetworks {
 
         ada.approve(Agreement.KIND, bob);
         shop(bob.founder).close();
-        assertThat(acme.founder.error("resume", "bob")).contains("is not suspended");
+        assertThat(acme.founder.error("resume", "bob")).contains("has not suspended");
         assertThat(ada.audit("suspend")).hasSize(1);
     }
 

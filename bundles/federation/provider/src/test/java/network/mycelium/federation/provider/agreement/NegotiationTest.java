@@ -13,6 +13,7 @@ import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.Terms;
 import network.mycelium.federation.core.Token;
 import network.mycelium.federation.provider.lab.EchoGateway;
+import network.mycelium.federation.provider.lab.FederationLab;
 import network.mycelium.federation.provider.lab.LabNetwork;
 import network.mycelium.federation.provider.lab.LabNode;
 import network.mycelium.federation.provider.lab.TwoNetworks;
@@ -35,6 +36,38 @@ class NegotiationTest extends TwoNetworks {
 
         acme.founder.ok("confirm", answer, "--as", "bob");
         bob.founder.awaitState("acme", Partner.CONNECTED);
+    }
+
+    @Test
+    void a_lost_answer_is_printed_again_and_a_quoted_mail_confirms() throws Exception {
+        String offer = acme.founder.offer("--export", "service/shop");
+        String answer = bob.founder.accept(offer, "acme");
+        assertThat(bob.founder.accept(offer, "acme")).isEqualTo(answer);
+        assertThat(bob.founder.audit("accept")).hasSize(1);
+        assertThat(bob.founder.error("accept", offer, "--as", "acme", "--level", "discovery"))
+                .contains("already used");
+
+        String mail = "Hello,\r\n\r\n> " + answer.replaceAll(".{72}", "$0\r\n> ")
+                + "\r\n\r\nRegards\r\n--\r\nthe operators of bob";
+        acme.founder.ok(
+                "confirm",
+                Files.writeString(acme.founder.directory.resolveSibling("mail"), mail)
+                        .toString(),
+                "--as",
+                "bob");
+        bob.founder.awaitState("acme", Partner.CONNECTED);
+    }
+
+    @Test
+    void the_list_tells_why_an_export_has_no_effect() {
+        FederationLab.federate(acme, bob, "--level", "full-bridge", "--export", "service/typo");
+        assertThat(acme.founder.ok("show", "bob")).contains("service/typo.default does not exist");
+
+        acme.founder.ok("update", "bob", "--export", "namespace/default", "--unexport", "service/typo");
+        bob.founder.ok("update", "acme", "--level", "service-access");
+        await().untilAsserted(() -> assertThat(bob.founder.ok("list", "--json"))
+                .contains("requires the level full-bridge")
+                .containsPattern("imports.: ?\\[]"));
     }
 
     @Test
