@@ -123,7 +123,9 @@ class NetworkMoveIT {
         direct(home, "ipfs", "--labels", "site=birch");
         awaitActive(birch, "ipfs");
         awaitActive(birch, "spores");
-        TestNetwork.awaitVoters(home, 1);
+        // With two voters, the group would lose its majority.
+        awaitActive(homes.member(home, "cedar"), "spores");
+        TestNetwork.awaitVoters(home, 3);
         home.send("spore", "put", "password", SECRET).ok();
         Path file = Files.writeString(temp.resolve("file"), SECRET);
         String cid = rows(birch, "ipfs", "add", file.toString()).getFirst().getString("cid");
@@ -133,7 +135,10 @@ class NetworkMoveIT {
         List<String> audit = rows(birch, "network", "audit").stream()
                 .map(entry -> entry.getString("hash"))
                 .toList();
-        Path saved = Files.writeString(temp.resolve("ticket"), "\uFEFF" + ticket + "\r\n", StandardCharsets.UTF_16LE);
+        Path saved = Files.writeString(
+                temp.resolve("ticket"),
+                "\uFEFF" + ticket.replaceAll(".{72}", "$0\r\n") + "\r\n",
+                StandardCharsets.UTF_16LE);
         birch.send("network", "move", "--ticket-file", saved.toString(), "--force")
                 .ok();
         awaitMoved();
@@ -146,6 +151,9 @@ class NetworkMoveIT {
         assertThat(rows(home, "network", "members"))
                 .anyMatch(row -> row.getString("peer").equals(key)
                         && row.getString("state").equals("left"));
+        await().untilAsserted(() -> assertThat(rows(home, "spore", "members"))
+                .extracting(row -> row.getString("node"))
+                .containsExactlyInAnyOrder("founder", "cedar"));
         assertThat(birch.send("component", "list").ok().out()).doesNotContain("ipfs", "spores");
         assertThat(birch.send("node", "maintenance").ok().out()).contains("Not in maintenance");
         assertThat(filesWith(SECRET)).isEmpty();

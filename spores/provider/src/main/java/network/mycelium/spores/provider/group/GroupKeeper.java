@@ -212,6 +212,10 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         return false;
     }
 
+    private boolean isGone(String node, Set<String> removed) {
+        return !network.belongs(node) || removed.contains(node) || network.hasLeft(node);
+    }
+
     private boolean change(Member own, Configuration configuration) {
         try {
             Set<String> removed = own.group().readLocal(Candidates::removed).get(ACCEPTED_SECONDS, TimeUnit.SECONDS);
@@ -221,7 +225,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
                     configuration,
                     own.name(),
                     candidates.of(own.journal().group(), own.name(), removed, now),
-                    name -> !network.belongs(Peers.node(name)) || removed.contains(Peers.node(name)));
+                    name -> isGone(Peers.node(name), removed));
             if (step.isEmpty()) {
                 return false;
             }

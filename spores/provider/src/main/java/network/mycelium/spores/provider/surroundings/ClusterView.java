@@ -40,6 +40,11 @@ public interface ClusterView {
     /// Whether a node belongs to the network and may take part.
     boolean belongs(String peer);
 
+    /// Whether a node has left the network. Its certificate is still valid.
+    default boolean hasLeft(String peer) {
+        return false;
+    }
+
     /// Whether two running nodes have this peer id.
     boolean isCloned(String peer);
 

@@ -12,6 +12,7 @@ import network.mycelium.identity.Charters;
 import network.mycelium.identity.Charters.Operator;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
@@ -133,6 +134,14 @@ public record NetworkClusterView(
                         && member.peer().toString().equals(peer)
                         && member.access().compareTo(Access.STANDARD) >= 0)
                 .isPresent();
+    }
+
+    @Override
+    public boolean hasLeft(String peer) {
+        PeerId id = PeerId.parse(peer);
+        return identity.memberStatuses().stream()
+                .anyMatch(one -> one.state() == MemberStatus.State.LEFT
+                        && one.member().peer().equals(id));
     }
 
     @Override
